@@ -287,7 +287,6 @@ features:
       authorities: LIBPROCESS_SSL_CA_FILE
       template: keystore.hbs
       library: keystore-library.hbs
-      inlinedTemplate: version-0.5.hbs
     hosts: [hostname, https_address, LIBPROCESS_IP, LIBPROCESS_ADVERTISE_IP]
     unavailable:
       - until: 0.8.2

@@ -15,7 +15,6 @@ flavours:
     files:
       - path: "/etc/init.d/{service}"
         template: script.hbs
-        inlinedTemplate: version-0.5.hbs
         reader: shell
         mode: "0755"
       - *library
@@ -48,7 +47,6 @@ flavours:
     files:
       - path: "/etc/rc.d/init.d/{service}"
         template: script.hbs
-        inlinedTemplate: version-0.5.hbs
         reader: shell
         mode: "0755"
       - *library

@@ -175,14 +175,14 @@ describe.each(withRecords)("the state files of %s", (release) => {
 });
 
 test.each(["cluster-tree", "secrets-tar", "secrets-ansible", "clients-ansible"])(
-  "the upgrade of %s from 0.5.0 replaces the scripts",
+  "the upgrade of %s from 0.5.0 restarts the services",
   async (out) => {
     const { results } = await unpacked("0.5.0", out).call(["plan", out.replace(/-.*/, ".mesos"), "--from", out]);
-    expect(results).toMatch(/ zookeeper-scripts .* No restarts\.\n$/s);
+    expect(results).toMatch(/rolling restart of m\[1\.\.3\]/);
   },
 );
 
-test("a later change of the libraries restarts no service either", async () => {
+test("a change of the libraries restarts no service", async () => {
   const { folder, call } = unpacked("0.5.0");
   await call(["compile", "secrets.mesos", "-o", "new", "--format", "ansible"]);
   const records = ["m1", "m2", "m3", "s1"].map((node) =>

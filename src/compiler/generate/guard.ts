@@ -5,7 +5,7 @@
 import { memoize } from "../../support/memoize.ts";
 import { guardPath, stateDirectoriesOf, type StateDirectory } from "../model/state-directories.ts";
 import { render, type View } from "../targets/render.ts";
-import type { GuardSource, Template } from "../targets/target.ts";
+import type { GuardSource } from "../targets/target.ts";
 import type { Installation } from "./installation.ts";
 import { libraryDraft } from "./library.ts";
 import { fillPath } from "./placeholders.ts";
@@ -21,13 +21,8 @@ interface Context {
   readonly quoter: Quoter;
 }
 
-/** The guard and its library, if the service has state. `drafts` are the daemon's files. `template` overrides the guard's own. */
-export function guardFiles(
-  installation: Installation,
-  service: Service,
-  drafts: readonly Draft[],
-  template?: Template,
-): Draft[] {
+/** The guard and its library, if the service has state. `drafts` are the daemon's files. */
+export function guardFiles(installation: Installation, service: Service, drafts: readonly Draft[]): Draft[] {
   if (service.stateDirectories === undefined) return [];
   const { member } = installation;
   const { guard, start = "service {service} start" } = member.init;
@@ -36,8 +31,7 @@ export function guardFiles(
     quoter.addOrigin({ kind: "written", span: member.role.span });
     const directories = stateDirectoriesOf(member);
     const context = { installation, drafts, directories, quoter };
-    const scriptTemplate = template ?? guard.values;
-    return render(scriptTemplate, {
+    return render(guard.values, {
       name: service.name,
       user: quoter.quote({ text: service.user }),
       startCommand: quoter.quote({ text: start.replaceAll("{service}", service.name) }),

@@ -19,7 +19,7 @@ import type { Service } from "./tree.ts";
 import { installDirectories } from "./unit-lines.ts";
 
 /** "files" define a service and start it on boot; "switchedOff" are the files that prevent it from running. */
-export type InitPart = "files" | "switchedOff";
+type InitPart = "files" | "switchedOff";
 
 export function initFiles(installation: Installation, service: Service, part: InitPart): Draft[] {
   const files = selectInitFiles(installation, part);
@@ -32,14 +32,14 @@ export function initFiles(installation: Installation, service: Service, part: In
   return [...draftInitFiles(installation, service, [...files, ...links]), ...secretsFile(installation, service)];
 }
 
-export function selectInitFiles({ member, platform }: Installation, part: InitPart): readonly InitFile[] {
+function selectInitFiles({ member, platform }: Installation, part: InitPart): readonly InitFile[] {
   const files = member.init.flavours[member.initFlavor]?.[part] ?? [];
   // `when` names another init system that would start the package's service, if the platform has that init system.
   return files.filter(({ when }) => when === undefined || Object.hasOwn(platform.inits, when));
 }
 
 /** Turns the init system's descriptions of files, such as `/etc/rc3.d/S8{order}{service}`, into drafts for this service. */
-export function draftInitFiles(installation: Installation, service: Service, files: readonly InitFile[]): Draft[] {
+function draftInitFiles(installation: Installation, service: Service, files: readonly InitFile[]): Draft[] {
   const { member, platform } = installation;
   const { init, role } = member;
   // SysV starts scripts in the order of their links' names, so a service's digit is the number of services that it must follow.

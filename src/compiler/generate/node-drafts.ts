@@ -75,14 +75,11 @@ export function collectDrafts(installed: readonly InstalledService[], daemons?: 
   return [...byPath.values()].sort((left, right) => (left.path < right.path ? -1 : 1));
 }
 
-/**
- * The script that builds a service's Java keystore, and its library. Init systems run it before each start, in place of a guard.
- * `templateName` selects a different template, with which a plan reproduces the script of mesosc 0.5.
- */
-export function keystoreFiles({ member, service }: InstalledService, templateName?: string): Draft[] {
+/** The script that builds a service's Java keystore, and its library. Init systems run it before each start, in place of a guard. */
+function keystoreFiles({ member, service }: InstalledService): Draft[] {
   const keystore = convertedKeystoreOf(member);
   const { name, templates } = member.role.target;
-  const template = keystore && templates.get(templateName ?? keystore.facts.template);
+  const template = keystore && templates.get(keystore.facts.template);
   if (keystore === undefined || template === undefined) return [];
   const { facts, path, key, certificate, authorities } = keystore;
   const password = member.settings.get(facts.password);

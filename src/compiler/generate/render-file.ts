@@ -20,7 +20,7 @@ export function renderOrReuse(draft: Draft, latestFiles: LatestFiles): TreeFile 
   return file;
 }
 
-export function renderFile(draft: Draft): TreeFile {
+function renderFile(draft: Draft): TreeFile {
   const { path, kind, mode, owner, group, services, bundle, reader } = draft;
   const quoter = new Quoter(reader, "unmarked");
   // The quoter collects origins and detects secrets while the content is written, so read it only afterward.

@@ -79,7 +79,6 @@ export function readTargetFolder(
     clients: sources("clients/"),
     guard: {
       values: template("runtime/host/guard/", "service.hbs"),
-      inlined: template("runtime/host/guard/", "version-0.5.hbs"),
       get code() {
         return assembleGuardLibrary(hostPart);
       },

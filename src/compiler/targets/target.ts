@@ -358,8 +358,6 @@ export interface GuardSource {
   readonly values: Template;
   /** The library, which is the same for all services. */
   readonly code: string;
-  /** The whole script as mesosc 0.5 generated it. Never edit it: it identifies deployed files. */
-  readonly inlined: Template;
 }
 
 /** The templates of the nftables table, and of the files that load it: targets/runtime/host/firewall. */
@@ -405,8 +403,6 @@ export interface InitFile
    * @expects a path such as "/dev/null" or "../init.d/{service}"
    */
   readonly link?: string;
-  /** The template with which mesosc 0.5 wrote this file. A rollout replaces such a file without a restart. */
-  readonly inlinedTemplate?: NonEmptyString;
   /** The file is a script with no values other than the service's name, so a snapshot omits its content. */
   readonly isLibrary?: boolean;
   /** Write the file only if the platform also has this init system. */

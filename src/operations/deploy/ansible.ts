@@ -47,8 +47,6 @@ export interface AnsibleParts {
     files?: FileDigests,
   ) => ReadonlyMap<string, ServiceScript>;
   readonly phases: (node: string) => readonly PhaseFiles[];
-  /** Converts a node's files to those that mesosc 0.5 generated, whose scripts contained the libraries. */
-  readonly inlined: (tree: NodeTree) => NodeTree;
   /** The node's requirements of its host. */
   readonly preflight: (node: string) => Text;
   /** The previous configuration of each service of a node, as one line of JSON each. */
@@ -67,7 +65,7 @@ export interface AnsibleParts {
  */
 export function ansibleOutput(
   trees: ClusterTrees,
-  { playbook, scripts, phases, inlined, preflight, previous }: AnsibleParts,
+  { playbook, scripts, phases, preflight, previous }: AnsibleParts,
 ): ClusterOutput {
   const encode = deltaEncoder();
   const encodeBundle = settingsEncoder();
@@ -85,11 +83,10 @@ export function ansibleOutput(
       const changed = previous(tree.node, digestOf).filter((line) => !records.includes(line));
       const units = unitsOf(tree);
       const packed = await Promise.all(units.map((unit) => scriptFor(unit, tree, folder, nodeScripts)));
-      const digests = await acceptedDigests(packed, inlined(tree));
       // `gather` takes five arguments for each unit: its name, its digests, and three `words`. `off` replaces the digests for a
       // service of the same package that must not run on this host.
       const compared = units.flatMap(({ name, disabled }, index) => [
-        `${name} ${digests[index] ?? ""} ${nodeScripts.get(name)?.words ?? ""} `,
+        `${name} ${packed[index]?.digests ?? ""} ${nodeScripts.get(name)?.words ?? ""} `,
         ...disabled.map((other) => `${other} off '' '' '' `),
       ]);
       const requirements = contentOf({ content: preflight(tree.node) });
@@ -162,29 +159,15 @@ function linesFile(path: string, lines: readonly string[]): Output {
   return { kind: "file", path, mode: 0o644, content, secret: false, isKeyed: withoutKeyedDigests(content) !== content };
 }
 
-/**
- * For each unit, `DIGEST` or `DIGEST,SIZE:DIGEST,SIZE:DIGEST`. The first digest is that of the whole archive.
- * A change of the libraries alone needs no restart. To detect that case, the host compares the last SIZE bytes of its deployed
- * archive with the other two digests (src/runtime/host/rollout/scripts.sh). One covers the service's own files, which follow
- * the libraries, and the other covers the whole archive as mesosc 0.5 would pack it.
- */
-function acceptedDigests(packed: readonly PackedUnit[], inlined: NodeTree): Promise<readonly string[]> {
-  const services = unitsOf(inlined).slice(0, inlined.services.length);
-  return Promise.all(
-    packed.map(async ({ archive, own }, index) => {
-      const unit = services[index];
-      const endings = unit === undefined || archive.length === own.length ? [] : [own, await packUnit(inlined, unit)];
-      return [sha256(archive), ...endings.map((each) => `${each.length}:${sha256(each)}`)].join(",");
-    }),
-  );
-}
-
 interface PackedUnit {
   /** The script. */
   readonly output: Output;
-  readonly archive: Buffer;
-  /** The end of the archive, after the libraries. */
-  readonly own: Buffer;
+  /**
+   * `DIGEST` or `DIGEST,SIZE:DIGEST`. The first digest is that of the whole archive, and the second that of its last SIZE bytes:
+   * the service's own files, which follow the libraries. If only the second matches the deployed archive, the change needs no
+   * restart (src/runtime/host/rollout/scripts.sh).
+   */
+  readonly digests: string;
 }
 
 /** Two empty blocks. */
@@ -205,7 +188,9 @@ async function scriptFor(
   const secret = script.secret || files.some(({ content }) => content instanceof Secret);
   const content = Buffer.concat([Buffer.from(`${script.content}exit\n# The archive\n`), archive]);
   const path = `${folder}/${name}.sh`;
-  return { output: { kind: "file", path, mode: secret ? 0o600 : 0o644, content, secret }, archive, own: unitArchive };
+  const ending = archive.length === unitArchive.length ? "" : `,${unitArchive.length}:${sha256(unitArchive)}`;
+  const digests = sha256(archive) + ending;
+  return { output: { kind: "file", path, mode: secret ? 0o600 : 0o644, content, secret }, digests };
 }
 
 /**

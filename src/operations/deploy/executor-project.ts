@@ -31,7 +31,6 @@ import type { Phase } from "../plan/strategy/phase.ts";
 import { groupName, serviceGroups } from "./service-groups.ts";
 import { serviceScripts } from "./service-script.ts";
 import { serviceLine } from "../state/lines.ts";
-import { inlineLibraries } from "../compat/plan/inlined-scripts.ts";
 
 /** plan.json. `npm run generate` derives the executor's types from this one. */
 export interface PlanFile extends ExecutorPlan {
@@ -106,10 +105,6 @@ export function executorProject(
     ],
     scripts: serviceScripts(cluster),
     phases: phaseFiles(cluster, previous?.plan),
-    inlined(tree) {
-      const node = byName.get(tree.node);
-      return node === undefined ? tree : inlineLibraries(cluster, node, tree);
-    },
     preflight(name) {
       const node = byName.get(name);
       return node === undefined ? "" : nodePreflight(cluster, node, { deployed: previous?.record, policy });

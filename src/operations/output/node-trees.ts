@@ -14,12 +14,7 @@ export function treeOf(cluster: CheckedCluster, node: Node): NodeTree {
   return generateNode(cluster, node, cacheOf(cluster));
 }
 
-/** Empty if the node's files require a secret that is missing. `convert` changes the tree before it is hashed. */
-export function fileDigestsOf(
-  cluster: CheckedCluster,
-  node: Node,
-  convert = (tree: NodeTree): NodeTree => tree,
-  generate = treeOf,
-): FileDigests {
-  return ifKnown(() => fileDigests(convert(generate(cluster, node)))) ?? new Map<string, string>();
+/** Empty if the node's files require a secret that is missing. */
+export function fileDigestsOf(cluster: CheckedCluster, node: Node, generate = treeOf): FileDigests {
+  return ifKnown(() => fileDigests(generate(cluster, node))) ?? new Map<string, string>();
 }

@@ -92,7 +92,7 @@ export function planChange(
   // 1. Compare each service with its deployed state. That has only digests of TLS files, which `withDeployedFiles` resolves.
   const diagnostics = [...analysis.diagnostics, ...analysis.allowed];
   const digestsOf = digestFiles && memoize((node: Node) => digestFiles(cluster, node));
-  const files = digestsOf && fileComparer(cluster, digestsOf, digestFiles);
+  const files = digestsOf && fileComparer(cluster, digestsOf);
   const record = recordOf(cluster);
   const { services, notCompared } = compare(previous, record, analysis.targets, files?.compareFiles);
   const all = classifyChanges(withDeployedFiles(services, cluster, analysis.host), cluster, previous, diagnostics);

@@ -240,8 +240,8 @@ class Deployment {
     // `cachedTree` generates a node's files once, for this plan and for the executor.
     const previous = record && {
       record,
-      plan: planChange(record, analysis.checked ?? cluster, analysis, (each, node, convert) =>
-        fileDigestsOf(each, node, convert, cachedTree),
+      plan: planChange(record, analysis.checked ?? cluster, analysis, (each, node) =>
+        fileDigestsOf(each, node, cachedTree),
       ),
     };
     this.#planned = { cluster: analysis.checked ?? cluster, analysis, previous, state };

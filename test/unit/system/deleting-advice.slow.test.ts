@@ -90,7 +90,6 @@ const exceptions: Readonly<Record<string, Readonly<Record<string, readonly strin
     "mesos/evictions.py": ["delete it on all masters"],
     "backup/take.sh": ["delete $last_mount"],
     "guard/guard.sh": ["rm %s && %s", "rm $(quoted"],
-    "guard/version-0.5.hbs": ["rm %s && %s", "rm $(quoted"],
     "zookeeper/messages.yaml": ["delete `zookeeper_server.pid`"],
   },
   "it is code that cleans up after mesosc, not advice": {
@@ -111,7 +110,6 @@ const exceptions: Readonly<Record<string, Readonly<Record<string, readonly strin
     "mesos-agent/options/logging.yaml": ["delete log files"],
     "zookeeper/messages.yaml": ["discard transactions"],
     "guard/guard.sh": ["erase committed writes"],
-    "guard/version-0.5.hbs": ["erase committed writes"],
   },
 };
 

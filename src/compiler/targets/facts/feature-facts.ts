@@ -57,8 +57,6 @@ export interface KeystoreFacts {
   readonly template: NonEmptyString;
   /** Shell code without values, which the script sources from `/etc/mesosc/lib/TARGET-keystore.sh`. The script receives that path as `library`. */
   readonly library?: NonEmptyString;
-  /** The template with which mesosc 0.5 wrote the script. A rollout replaces such a script without a restart. */
-  readonly inlinedTemplate?: NonEmptyString;
 }
 
 export interface FeatureLimit extends Conditional {

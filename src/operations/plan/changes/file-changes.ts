@@ -3,15 +3,9 @@ import type { CheckedCluster, Node } from "../../../compiler/model/cluster.ts";
 import type { ServiceChange, ServicePairing } from "../../../readers/records/compare.ts";
 import { driftedFiles, withoutLibraryDigest, type FileDigests } from "../../../compiler/record/record.ts";
 import type { BundleChange } from "./bundle-changes.ts";
-import type { NodeTree } from "../../../compiler/generate/tree.ts";
-import { memoize } from "../../../support/memoize.ts";
-import { inlineLibraries } from "../../compat/plan/inlined-scripts.ts";
 
-/**
- * Generates a node's files, applies `convert`, and hashes them. Callers supply this function, because hashing isn't available in
- * browsers.
- */
-export type DigestFiles = (cluster: CheckedCluster, node: Node, convert?: (tree: NodeTree) => NodeTree) => FileDigests;
+/** Generates a node's files, and hashes them. Callers supply this function, because hashing isn't available in browsers. */
+export type DigestFiles = (cluster: CheckedCluster, node: Node) => FileDigests;
 
 export interface FileComparer {
   /**
@@ -30,16 +24,7 @@ export interface FileComparer {
   readonly scriptUpdates: readonly BundleChange[];
 }
 
-/** `digestsOf` is the cached result of `digestFiles`, which the comparison of bundles also uses. */
-export function fileComparer(
-  cluster: CheckedCluster,
-  digestsOf: (node: Node) => FileDigests,
-  digestFiles: DigestFiles,
-): FileComparer {
-  // mesosc 0.5 copied its shell libraries into each script, so its digests differ even if the daemon's own files are the same.
-  const digestAsVersion05 = memoize((node: Node) =>
-    digestFiles(cluster, node, (tree) => inlineLibraries(cluster, node, tree)),
-  );
+export function fileComparer(cluster: CheckedCluster, digestsOf: (node: Node) => FileDigests): FileComparer {
   const scriptUpdates: BundleChange[] = [];
   const nodes = new Map(cluster.nodes.map((node) => [node.name, node]));
   const compareFiles: FileComparer["compareFiles"] = ({ node: name, previous, service, changes }) => {
@@ -53,8 +38,7 @@ export function fileComparer(
     const digest = digestsOf(node).get(service.name);
     if (digest === undefined) return "unknown";
     if (digest === previous.files) return undefined;
-    const hasSameOwnFiles = withoutLibraryDigest(digest) === withoutLibraryDigest(previous.files);
-    if (!hasSameOwnFiles && digestAsVersion05(node).get(service.name) !== previous.files) return "changed";
+    if (withoutLibraryDigest(digest) !== withoutLibraryDigest(previous.files)) return "changed";
     const update = { node: name, name: `${service.name}-scripts`, service: service.name };
     scriptUpdates.push({
       ...update,

@@ -12,7 +12,6 @@ import { ifKnown, isSameText, mapText, Secret } from "../../../support/secret.ts
 import type { NodeFiles } from "../../../readers/hosts/files/node-files.ts";
 import { hasOmittedKey } from "../../../readers/hosts/files/omitted-keys.ts";
 import { stripArtifacts } from "../../../readers/hosts/files/encoding.ts";
-import { inlineLibraries } from "../../compat/plan/inlined-scripts.ts";
 
 /**
  * The `files` field of each service's record, which a plan compares with the digest of the generated files:
@@ -34,19 +33,17 @@ export function collectedDigests(
   const digests = new Map<string, string>();
   const rewritten = servicesOn(cluster, node).flatMap(rewrittenFiles);
   const uncompared = uncomparedServices(tree, collected);
-  const digestIn = (expected: NodeTree, service: Service): string | undefined => {
-    const files = serviceFiles(expected, service).filter(({ path }) => !rewritten.includes(path) && !isBootLink(path));
+  const digestOf = (service: Service): string | undefined => {
+    const files = serviceFiles(tree, service).filter(({ path }) => !rewritten.includes(path) && !isBootLink(path));
     const results = files.map((file) => compareFile(file, collected));
     const different = files.filter((_, index) => results[index] === "different");
     if (different.some((file) => !isSourced(file)) || overridden.includes(service.name)) return otherFiles;
     if (results.includes("missing") || uncompared.includes(service.name)) return undefined;
-    const digest = fileDigests(expected).get(service.name) ?? otherFiles;
+    const digest = fileDigests(tree).get(service.name) ?? otherFiles;
     return different.length === 0 ? digest : withLibraryDigest(digest, otherFiles);
   };
   for (const service of tree.services) {
-    const current = digestIn(tree, service);
-    // The scripts of mesosc 0.5 differ from the current ones, but aren't drift.
-    const digest = current === otherFiles ? digestIn(inlineLibraries(cluster, node, tree), service) : current;
+    const digest = digestOf(service);
     if (digest !== undefined) digests.set(service.name, digest);
   }
   return digests;

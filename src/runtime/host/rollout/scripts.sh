@@ -1,4 +1,4 @@
-# Updates mesosc's own code in the files of a running service: its libraries, or the scripts into which version 0.5 copied them.
+# Updates mesosc's own code in the files of a running service: its libraries.
 # The daemon reads none of these files, so this requires the lock, but no permit.
 #
 # `archive` prints the tar archive of the new files, and `facts` the variables that describe the service. SERVICE.tar is the
@@ -9,16 +9,11 @@ is_library() {
   [[ $1 == etc/mesosc/lib/* ]]
 }
 
-# Whether the deployed archive differs from the new one only in mesosc's own code. $1 is `DIGEST,SIZE:DIGEST,SIZE:DIGEST`: the
-# digest of the new archive, and then the endings, of which one has to match the last SIZE bytes of the deployed archive.
-# Libraries come first in an archive, so the first ending is everything after them. The second is the archive in the form of 0.5.
+# Whether the deployed archive differs from the new one only in its libraries. $1 is `DIGEST,SIZE:DIGEST`: the digest of the new
+# archive, and that of its last SIZE bytes, which are everything after the libraries. A service without libraries has only the first.
 needs_only_scripts() {
-  local ending endings
-  IFS=, read -r -a endings <<<"$1"
-  for ending in "${endings[@]:1}"; do
-    [ "$(tail -c "${ending%:*}" "$records/$service.tar" | sha256sum)" != "${ending#*:}  -" ] || return 0
-  done
-  return 1
+  local ending=${1#*,}
+  [[ $1 == *,* ]] && [ "$(tail -c "${ending%:*}" "$records/$service.tar" | sha256sum)" = "${ending#*:}  -" ]
 }
 
 # $1 is the cluster that owns the service. Exits with 2 for a refusal, and 4 for a failure.
@@ -36,14 +31,13 @@ update_scripts() {
   exit 4
 }
 
-# The archive lists the libraries first, so the service can start after each rename. Until the end, SERVICE.next.tar shows that
-# the replaced files are no drift. Files that are the same in both archives stay, because the daemon may have rewritten them.
+# The service can start after each rename. Until the end, SERVICE.next.tar shows that the replaced libraries are no drift.
 replace_scripts() {
   local path list next=$service.next.tar
   write_atomically "$next" archive && list=$(contents "$next") || return
   while IFS= read -r path; do
     [[ $path != */ ]] || continue
-    is_library "$path" || ! cmp -s <(tar -xOf "$service.tar" "$path") <(tar -xOf "$next" "$path") || continue
+    is_library "$path" || continue
     replace_file "$next" "$path" || return
   done <<<"$list"
   write_atomically "$service.files" contents "$next" && sync && mv -f "$next" "$service.tar" &&

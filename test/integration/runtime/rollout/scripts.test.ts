@@ -1,4 +1,4 @@
-// The libraries on a host that the real scripts of mesosc 0.5.0 have deployed.
+// The libraries on a host that has an earlier version of them.
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { mesosc } from "../../../helpers/cli.ts";
@@ -10,7 +10,8 @@ import { printedBy } from "./host-scripts.ts";
 /** `state OUT` prints how `gather` classifies the agent. */
 const prelude = `cd /given
 export unchecked=mesos-slave
-bash /given/secrets-ansible/s1/.services/mesos-slave.sh change 'c 1' >/reply || cat /reply >&2
+cp -a same /earlier && LC_ALL=C sed -i 's/of all start guards/of all older guards/' /earlier/s1/.services/mesos-slave.sh
+bash \${deployed:-/earlier}/s1/.services/mesos-slave.sh change 'c 1' >/reply || cat /reply >&2
 : >/calls
 state() {
   echo $(holder= eval "bash $1/tasks/host.sh gather $(<$1/s1/.services/gather)" | sed -n 's/^\\([a-z-]*\\) mesos-slave$/\\1/p')
@@ -22,8 +23,8 @@ guard() { sh /etc/mesosc/mesos-slave-guard.sh 2>&1; echo "guard $?"; }
 
 describe.skipIf(lacks("namespaces", "iproute2"))("the scripts of a service", () => {
   const folder = temporaryFolder({}, afterAll);
-  const linesOf = async (steps: string): Promise<readonly string[]> =>
-    (await printedBy(prelude + steps, folder)).split("\n");
+  const linesOf = async (steps: string, variables = ""): Promise<readonly string[]> =>
+    (await printedBy(`${variables}\n${prelude}${steps}`, folder)).split("\n");
 
   beforeAll(async () => {
     run("tar", [
@@ -55,7 +56,7 @@ describe.skipIf(lacks("namespaces", "iproute2"))("the scripts of a service", () 
     ]);
   });
 
-  test.each(["lib/guard.sh", "mesos-slave-guard.sh", "mesos-slave.lines", "mesos-slave.tar"])(
+  test.each(["lib/guard.sh", "mesos-slave.tar"])(
     "work, and need no restart, after an update that failed at %s",
     async (file) => {
       const steps = `printf '#!/bin/sh\\ncase $3 in *${file}) exit 1 ;; esac\\nexec /bin/mv "$@"\\n' >/usr/local/sbin/mv
@@ -64,9 +65,16 @@ chmod +x /usr/local/sbin/mv; update; rm /usr/local/sbin/mv; guard; state same; u
     },
   );
 
-  test("are those of 0.5.0 again after a rollback", async () => {
-    const steps = `touch /broken; agent other change 'c 1' >/dev/null; state same; ls /etc/mesosc/lib; guard`;
+  test("are the earlier ones again after a rollback", async () => {
+    const steps = `touch /broken; agent other change 'c 1' >/dev/null; state same; guard`;
     expect(await linesOf(steps)).toEqual(["same old-scripts", "guard 0"]);
+  });
+
+  test("of mesosc 0.5.0, which have no libraries, are replaced with a restart, and return after a rollback", async () => {
+    const steps = `state same; touch /broken; agent same change 'c 1' >/dev/null; ls /etc/mesosc/lib; guard
+rm /broken; agent same change 'c 1' >/dev/null; state same; guard`;
+    const lines = await linesOf(steps, "deployed=/given/secrets-ansible");
+    expect(lines).toEqual(["changed", "guard 0", "same", "guard 0"]);
   });
 
   test("accept the library of another cluster's version, and keep it for that cluster", async () => {

@@ -19,7 +19,7 @@ function raw(manifest: object, ...options: readonly string[]): RawTarget {
 }
 
 const empty = { name: "service.hbs", text: "" };
-const guard = { values: empty, inlined: empty, code: "" };
+const guard = { values: empty, code: "" };
 const backup = { values: empty, service: empty, timer: empty, cron: empty, code: "" };
 const firewall = { table: empty, script: empty, unit: empty, dropIn: empty, initScript: empty, job: empty };
 

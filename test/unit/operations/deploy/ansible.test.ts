@@ -32,7 +32,6 @@ const parts = (content: string): AnsibleParts => ({
   playbook: [{ kind: "file", path: "rollout.yml", mode: 0o644, content, secret: false }],
   scripts: () => new Map([["zookeeper", { text: "echo\n", words: "'' /etc/java.env 12", record: "{}" }]]),
   phases: () => [],
-  inlined: (tree) => tree,
   preflight: () => new Secret("password"),
   previous: () => [],
 });
