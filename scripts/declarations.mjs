@@ -24,6 +24,7 @@ function readReporting(call) {
   return {
     severity: findProperty(call, "severity")?.text,
     ...(findProperty(call, "allowable") && { allowable: false }),
+    ...(findProperty(call, "isAssumption") && { isAssumption: true }),
     ...(findProperty(call, "isExact") && { isExact: true }),
   };
 }

@@ -160,7 +160,7 @@ settings:
   - facts:
       name: os
       type: string
-      summary: The operating system of the nodes, which determines their init system, paths and packages. Defaults to `debian12`.
+      summary: The operating system of the nodes, which determines their init system, paths and packages. Required.
     places: [cluster, node]
     narrowing: refused
   - facts:
@@ -210,7 +210,7 @@ settings:
   - facts:
       name: version
       type: string
-      summary: The version of the daemon.
+      summary: The version of the daemon. Required, unless the operating system's package determines it.
     takes: a version such as 1.11.0
     places: *every-block
   - facts:

@@ -39,6 +39,8 @@ export interface AnalysisInput {
   readonly settings?: Settings;
   /** Makes a missing secret an error, as compiling requires. Otherwise, checks that need its value are skipped. */
   readonly needsSecrets?: boolean | undefined;
+  /** Omits the errors that only ask for a statement (`isAssumption`), to work with a cluster as it may already be deployed. */
+  readonly acceptsAssumptions?: boolean | undefined;
 }
 
 export interface Analysis extends Linked {

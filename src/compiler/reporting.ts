@@ -34,6 +34,7 @@ interface Options {
   readonly previous: ClusterRecord | undefined;
   readonly settings: Settings;
   readonly needsSecrets?: boolean | undefined;
+  readonly acceptsAssumptions?: boolean | undefined;
 }
 
 interface Report {
@@ -43,8 +44,9 @@ interface Report {
 }
 
 export function report(raw: RawDiagnostics, files: readonly FileSyntax[], linked: Linked, options: Options): Report {
-  const { settings } = options;
-  const { diagnostics, allowed } = applyComments(raw, files, linked, options);
+  const { settings, acceptsAssumptions = false } = options;
+  const { diagnostics: unsuppressed, allowed } = applyComments(raw, files, linked, options);
+  const diagnostics = unsuppressed.filter(({ code }) => !(acceptsAssumptions && code.isAssumption === true));
   // mesosc.json can lower an error, so that files are generated in spite of it.
   const clashes = applySeverities(diagnostics, settings).some(isError) ? [] : raw.findFileClashes();
   const reported = applySeverities([...diagnostics, ...clashes, ...missingSecrets(linked, options)], settings);

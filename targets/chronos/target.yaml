@@ -16,6 +16,7 @@ releases: [2.0.1, 2.1.0, 2.3.2, 2.3.3, 2.3.4, 2.4.0, 2.5.0, 2.5.1, 3.0.0, 3.0.1,
 environmentPrefix: CHRONOS_
 variables:
   - { from: libprocess, prefix: LIBPROCESS_, program: mesos }
+assumedRelease: 3.0.2
 numbers: { storedAs: int32 }
 defaultPackaging: { "*": mesosphere }
 derived:

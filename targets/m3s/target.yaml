@@ -3,6 +3,7 @@ name: m3s
 title: M3s
 role: framework
 releases: [0.5.0, 0.5.1, 0.5.2, 0.5.3, 0.6.0]
+assumedRelease: 0.6.0
 numbers: { storedAs: int64 }
 defaultPackaging: { "*": binary }
 derived:

@@ -183,6 +183,7 @@ environmentPrefix: MARATHON_
 freeVariables: [MARATHON_APP*]
 variables:
   - { from: libprocess, prefix: LIBPROCESS_, program: mesos }
+assumedRelease: 1.11.24
 numbers: { storedAs: int32 }
 defaultPackaging: { "*": mesosphere }
 derived:

@@ -135,7 +135,7 @@ lifecycle:
   sources:
     - https://attic.apache.org/projects/mesos.html
 
-defaultRelease: 1.11.0
+assumedRelease: 1.11.0
 environmentPrefix: MESOS_
 freeVariables: [MESOS_NATIVE_*]
 fileUrls: { master: 0.20.0, "*": 0.22.0 }

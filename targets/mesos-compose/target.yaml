@@ -6,6 +6,7 @@ name: mesos-compose
 title: mesos-compose
 role: framework
 releases: [1.0.0, 1.0.1, 1.0.2, 1.0.3, 1.0.4, 1.1.0, 1.1.1, 1.1.2, 1.1.3, 1.2.0]
+assumedRelease: 1.2.0
 numbers: { storedAs: int64 }
 defaultPackaging: { "*": binary }
 derived:

@@ -29,6 +29,7 @@ releases:
   - 0.10.0
   - 0.10.1
 
+assumedRelease: 0.10.1
 numbers: { storedAs: int64 }
 defaultPackaging: { "*": aventer }
 traits:

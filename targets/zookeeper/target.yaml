@@ -235,7 +235,7 @@ lifecycle:
     - https://www.openwall.com/lists/oss-security/2026/09/15/3 (CVE-2026-59739)
     - https://www.openwall.com/lists/oss-security/2026/09/15/5 (CVE-2026-79993)
 
-defaultRelease: 3.8.0
+assumedRelease: 3.8.0
 numbers: { storedAs: int32, overflow: tolerated }
 defaultPackaging: { debian: debian, redhat: tarball }
 
@@ -394,6 +394,8 @@ traits:
   advertises-wildcard-address: # ZOOKEEPER-2164
     - { since: 3.5.0, until: 3.5.7 }
     - { since: 3.6.0, until: 3.6.0 }
+  cannot-prevent-lost-writes: # ZOOKEEPER-4785
+    - { until: 3.4.14 }
   splits-addresses-at-colons:
     - { until: 3.4.8 }
     - { since: 3.5.0, until: 3.5.1 }

@@ -27,6 +27,14 @@ export function temporaryFolder(
   return folder;
 }
 
+/** Like `temporaryFolder`, but with the severities that users have, so a cluster file needs `os` and its versions. */
+export function strictFolder(files: Readonly<Record<string, string>> = {}): string {
+  const inside = Object.entries(files).map(([name, text]) => [`project/${name}`, text] as const);
+  const folder = join(temporaryFolder({ "mesosc.json": "{}", ...Object.fromEntries(inside) }), "project");
+  mkdirSync(folder, { recursive: true });
+  return folder;
+}
+
 /** Every file and link below a directory, by path: the mode and content as `0644 text`, or `-> target`. */
 export function contentsOf(folder: string): Record<string, string> {
   const found: Record<string, string> = {};

@@ -12,11 +12,18 @@ export interface Run {
   readonly groups: readonly string[];
 }
 
+/**
+ * The mesosc.json above all temporary directories. Like `offByDefault` in analyze.ts, it lets a test omit `os` and the versions.
+ * `strictFolder` in folder.ts creates a directory to which it doesn't apply.
+ */
+const temporarySettings = { severities: { "os-assumed": "off", "version-unpinned": "off" } };
+
 /** Creates the directories and cgroups, and passes them to child processes in the environment. */
 export function beginRun({ withGroups = true } = {}): Run {
   const name = ownedName();
   const [disk, memory] = [join(bases.disk, name), join(bases.memory, name)];
   for (const folder of new Set([disk, memory])) mkdirSync(folder, { mode: 0o755 });
+  for (const folder of [disk, memory]) writeFileSync(join(folder, "mesosc.json"), JSON.stringify(temporarySettings));
   const run: Run = { name, folders: [disk, memory], groups: withGroups ? groupsOf(name) : [] };
   process.env["TMPDIR"] = disk;
   process.env["MESOSC_TESTS"] = JSON.stringify(run);

@@ -1,7 +1,8 @@
 // Fixes that several checks offer.
 import type { Fix } from "../diagnostics/code.ts";
-import type { Role, Setting } from "../model/cluster.ts";
-import { addItem } from "../syntax/edits.ts";
+import type { Cluster, Role, Setting } from "../model/cluster.ts";
+import { addItem, appendItems } from "../syntax/edits.ts";
+import type { SectionSyntax } from "../syntax/syntax.ts";
 import { partOf } from "../text/source.ts";
 import { writtenKey } from "../model/spans.ts";
 
@@ -32,4 +33,17 @@ export function changeSetting(setting: Setting, text: string): Fix | undefined {
 /** Adds `key = value` to a role's block, which is created if there is none. */
 export function addSetting(role: Role, text: string): Fix {
   return { title: `Add \`${text}\``, edits: [addItem(role.syntax, text)] };
+}
+
+/** Adds `key = value` to the cluster block, or to one of its sections. Both are created if necessary. */
+export function addClusterSetting({ syntax }: Cluster, text: string, section?: string): Fix | undefined {
+  if (syntax === undefined) return undefined;
+  const existing = syntax.block?.items.find(
+    (item): item is SectionSyntax => item.kind === "section" && item.key.text === section,
+  );
+  const item = section === undefined ? text : `${section} { ${text} }`;
+  return {
+    title: `Add \`${item}\``,
+    edits: [existing === undefined ? appendItems(syntax, [item]) : appendItems(existing, [text])],
+  };
 }

@@ -146,7 +146,7 @@ export function link(
   validateRemaining(input, names, infrastructure, workloads);
 
   // 6. Build the model, and add the settings that depend on other roles or on clients.
-  const cluster = { ...buildCluster(infrastructure, workloads), platforms: targets.platforms };
+  const cluster = { ...buildCluster(declarations, infrastructure, workloads), platforms: targets.platforms };
   deriveDependentSettings(cluster, infrastructure.context);
 
   // 7. Improve the diagnostics and list the secrets. This comes last, because step 6 still reads values and certificates.
@@ -251,6 +251,7 @@ function validateRemaining(
 }
 
 function buildCluster(
+  declarations: Declarations,
   { nodes, certificateSettings, context }: Infrastructure,
   { daemons, clients, idleNodes }: Workloads,
 ): Cluster {
@@ -258,6 +259,7 @@ function buildCluster(
   return {
     name: cluster.name,
     span: cluster.span,
+    syntax: declarations.cluster,
     nodes: [...nodes.drafts.values()].map(({ node }) => node),
     idleNodes,
     ...daemons,

@@ -13,7 +13,7 @@ import type { Option } from "../catalog/option.ts";
 import type { Version } from "../catalog/version.ts";
 import type { Value } from "../catalog/value.ts";
 import type { Cgroups, InitTarget, DaemonTarget, Targets } from "../targets/target.ts";
-import type { AgentsSyntax, EnsembleSyntax, FrameworkSyntax, MastersSyntax } from "../syntax/syntax.ts";
+import type { AgentsSyntax, ClusterSyntax, EnsembleSyntax, FrameworkSyntax, MastersSyntax } from "../syntax/syntax.ts";
 import type { Secret, Text } from "../../support/secret.ts";
 import type { Source, Span } from "../text/source.ts";
 import { groupBy } from "../../support/group-by.ts";
@@ -25,6 +25,8 @@ export interface Cluster {
   readonly name: string;
   /** The name in `cluster NAME`. */
   readonly span: Span;
+  /** For fixes. Undefined if the declaration is missing. */
+  readonly syntax?: ClusterSyntax | undefined;
   /** In the order of the file, patterns expanded. */
   readonly nodes: readonly Node[];
   /** The nodes without a role, other than the hosts of clients and the nodes that `except` sets aside. */
@@ -87,7 +89,7 @@ export interface Node {
   /** The value after `at` (`10.0.0.1`, `2001:db8::1`, `m1.example.com`); undefined without `at`. */
   readonly address: Address | undefined;
   readonly platform: NamedPlatform;
-  /** Set if neither the node nor the cluster has `os`, so that `platform` is the default. */
+  /** Set if neither the node nor the cluster has `os`, so that `platform` is only assumed. */
   readonly lacksOs?: true | undefined;
   /** The cgroups version that the host boots with; undefined if it is unknown. */
   readonly cgroups: Cgroups | undefined;

@@ -1,5 +1,5 @@
 // Reads and validates a mesosc.json.
-import { diagnose, type Severity } from "../diagnostics/code.ts";
+import { diagnose, type Code, type Severity } from "../diagnostics/code.ts";
 import { nearest } from "../diagnostics/nearest.ts";
 import { didYouMean } from "../diagnostics/wording.ts";
 import { parseJson, spanAt, type ParsedJson } from "../targets/parse-json.ts";
@@ -9,7 +9,7 @@ import { settingsInvalid } from "./codes.ts";
 import type { Settings } from "./settings.ts";
 import { validateSettings } from "./validator.generated.ts";
 
-type Codes = ReadonlyMap<string, { readonly severity: Severity }>;
+type Codes = ReadonlyMap<string, Pick<Code, "severity" | "isAssumption">>;
 
 /** Never throws. Invalid entries are reported and ignored. */
 export function readSettings(source: Source, codes: Codes): Settings {
@@ -54,7 +54,7 @@ function severityError(code: string, severity: unknown, codes: Codes) {
     const help = didYouMean(near, "`mesosc explain` lists all codes");
     return { part: "key" as const, problem: `unknown code ${JSON.stringify(code)}`, label: "unknown code", help };
   }
-  if (known.severity !== "error" || severity === "error") return undefined;
+  if (known.severity !== "error" || known.isAssumption === true || severity === "error") return undefined;
   return {
     part: "value" as const,
     problem: `${code} is an error, and the severity of errors cannot be lowered`,

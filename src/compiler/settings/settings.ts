@@ -9,7 +9,7 @@ export interface SettingsFile {
 }
 
 export interface Settings {
-  /** Severity overrides by code. Errors can't be lowered. */
+  /** Severity overrides by code. Errors can't be lowered, except those with `isAssumption`. */
   readonly severities: ReadonlyMap<string, Severity | "off">;
   /** Globs, relative to the directory of mesosc.json. */
   readonly exclude: readonly string[];

@@ -13,7 +13,8 @@ const schema11 = {
   properties: {
     $schema: { type: "string", description: "The location of this schema, for editors." },
     severities: {
-      description: "Severities by code; `mesosc explain` lists all codes. The severity of errors cannot be lowered.",
+      description:
+        "Severities by code; `mesosc explain` lists all codes. The severity of errors cannot be lowered, unless they only ask for a statement.",
       type: "object",
       additionalProperties: { type: "string", enum: ["off", "information", "warning", "error"] },
       expects: 'an object such as { "masters-single": "off" }',

@@ -1,7 +1,7 @@
 // The defaults that apply if the cluster file does not set an option or an operating system.
 import type { DaemonTarget, Platform, Targets } from "./target.ts";
 
-/** The platform of nodes that don't specify an operating system. */
+/** The platform that is assumed for nodes without an operating system. */
 export function defaultPlatform(platforms: Targets["platforms"]): Platform {
   const [first] = platforms.values();
   const platform = [...platforms.values()].find(({ isUsual }) => isUsual) ?? first;

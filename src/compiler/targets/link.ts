@@ -122,7 +122,8 @@ function linkDaemon(
     ...manifestDefaults,
     ...manifest,
     program: manifest.program ?? manifest.name,
-    defaultRelease: manifest.defaultRelease ?? manifest.releases.at(-1) ?? "",
+    defaultRelease: manifest.defaultRelease ?? manifest.assumedRelease ?? manifest.releases.at(-1) ?? "",
+    requiresVersion: manifest.defaultRelease === undefined && manifest.releases.length > 1,
     variables: (manifest.variables ?? []).map(({ from, prefix, program }) => ({
       prefix,
       program,

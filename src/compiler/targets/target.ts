@@ -189,6 +189,8 @@ export interface Traits {
   readonly "rejects-invalid-booleans"?: NonEmpty<VersionRange>;
   /** Sends the address in its own server line to the other servers as their way back to it, even if that is 0.0.0.0. */
   readonly "advertises-wildcard-address"?: NonEmpty<VersionRange>;
+  /** Can lose acknowledged writes, and has no setting that prevents it. Such a version is only used if the cluster file names it. */
+  readonly "cannot-prevent-lost-writes"?: NonEmpty<VersionRange>;
   /** Cannot parse IPv6 server addresses. */
   readonly "splits-addresses-at-colons"?: NonEmpty<VersionRange>;
   /** Does not start with malformed or duplicate items in `masters`, `resolvers` or `IPSources`. */
@@ -225,8 +227,13 @@ export interface DaemonManifest {
    * @expects a list of at least one version, oldest first
    */
   readonly releases: Distinct<Version>;
-  /** The version for cluster files that don't specify one. Defaults to the newest. */
+  /** The version for cluster files that don't specify one. Without it, they must, unless there is only one version. */
   readonly defaultRelease?: Version;
+  /**
+   * Without `defaultRelease`: the version that stands in for a missing one, and that the quick fix of `version-unpinned` writes.
+   * Defaults to the newest.
+   */
+  readonly assumedRelease?: Version;
   readonly lifecycle?: LifecycleFacts;
   /** The systemd directives that `service { hardening = true }` sets. mesosc adds `ReadWritePaths`. */
   readonly hardening?: Readonly<Record<string, string>>;
@@ -313,10 +320,12 @@ export interface DaemonManifest {
 
 /** The manifest keys that are always present after defaults are applied. */
 type Defaulted = Required<Omit<DaemonManifest, Optional | "variables" | "numbers">>;
-type Optional = "common" | "environmentPrefix" | "propertyPrefix" | "lifecycle" | "hardening";
+type Optional = "assumedRelease" | "common" | "environmentPrefix" | "propertyPrefix" | "lifecycle" | "hardening";
 
 /** A daemon that runs on nodes, such as Marathon. */
 export interface DaemonTarget extends Defaulted, Pick<DaemonManifest, Optional> {
+  /** Whether `defaultRelease` is only assumed, so that a cluster file has to state a version. */
+  readonly requiresVersion: boolean;
   readonly variables: readonly VariablesUse[];
   readonly options: ReadonlyMap<string, OptionFacts>;
   /** All names and aliases, for suggestions. */

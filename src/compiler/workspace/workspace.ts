@@ -54,6 +54,8 @@ export interface AnalysisRequest {
   readonly historyOf?: ((file: string) => Promise<History | undefined>) | undefined;
   /** Whether a missing secret is an error. */
   readonly needsSecrets?: boolean | undefined;
+  /** Omits the errors that only ask for a statement, such as `os`. */
+  readonly acceptsAssumptions?: boolean | undefined;
   /** Reads neither secrets nor the certificate directory, so that the result is the same for everyone. */
   readonly withholdsSecrets?: boolean | undefined;
   /**
@@ -81,6 +83,7 @@ export async function inputOnDisk(request: AnalysisRequest): Promise<AnalysisInp
     previous: request.previous,
     history: await request.historyOf?.(request.file),
     needsSecrets: request.needsSecrets,
+    acceptsAssumptions: request.acceptsAssumptions,
     settings: await settingsOf(request.disk, dirname(main.identity), request.folder),
   };
 }

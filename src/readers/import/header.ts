@@ -1,10 +1,11 @@
 // Infers the `cluster` block of an imported cluster: its name, operating system and versions.
 import type { Version } from "../../compiler/catalog/version.ts";
+import { mustBeNamed } from "../../compiler/checks/versions/lifecycle.ts";
 import { formatList } from "../../compiler/diagnostics/wording.ts";
 import { joinNames } from "../../compiler/link/names/collapse-ranges.ts";
 import type { SshSection } from "../../compiler/model/cluster.ts";
 import { supportedJava } from "../../compiler/model/java/java-runtime.ts";
-import type { Targets } from "../../compiler/targets/target.ts";
+import type { Platform, Targets } from "../../compiler/targets/target.ts";
 import { groupBy } from "../../support/group-by.ts";
 import type { ImportedDaemon } from "./nodes/imported-node.ts";
 import type { ImportedMember } from "./roles/imported-role.ts";
@@ -46,12 +47,22 @@ export function possibleHeaders(
   const headerFor = ({ platform, java, questions }: System): Header => ({
     name: clusterName(services, name),
     platform,
-    versions: inferred.versions,
+    versions: new Map([...packagesToName(members, platforms.get(platform)), ...inferred.versions]),
     java,
     questions: [...earlier, ...questions, ...later],
     unconfirmed: unconfirmedNote(cluster),
   });
   return [headerFor(likeliest), ...[...others, ...withOtherJava(likeliest, members, inferred.versions)].map(headerFor)];
+}
+
+/** The versions of system packages that a cluster file has to name, by program. `assumed` applies to nodes of an unknown system. */
+function packagesToName(members: readonly ImportedMember[], assumed: Platform | undefined): Header["versions"] {
+  return new Map(
+    members.flatMap(({ node, daemon: { target, layout } }) => {
+      const version = layout.ofPlatform === true ? (node.platform ?? assumed)?.packages?.[target.program] : undefined;
+      return version !== undefined && mustBeNamed(target, version) ? [[target.program, version] as const] : [];
+    }),
+  );
 }
 
 function clusterName(services: readonly ImportedDaemon[], otherwise: string): string {

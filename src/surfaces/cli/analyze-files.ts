@@ -20,7 +20,10 @@ import { knownVersion } from "../../compiler/catalog/newer-version.ts";
 import { requestedVersion } from "./daemon-lookup.ts";
 
 type ExtraRequest = Partial<
-  Pick<AnalysisRequest, "previous" | "historyOf" | "original" | "needsSecrets" | "withholdsSecrets" | "disk">
+  Pick<
+    AnalysisRequest,
+    "previous" | "historyOf" | "original" | "needsSecrets" | "withholdsSecrets" | "acceptsAssumptions" | "disk"
+  >
 >;
 
 /** Analyzes each file as a separate cluster. Throws `UsageError` for a `-D` or `--as` that applies to none of them. */
@@ -84,9 +87,9 @@ export function diskWithoutPem(): Disk {
   return disk;
 }
 
-/** Skips the checks of certificate files, for the commands that must work after a certificate has expired. */
+/** For the commands that must work in an outage: after a certificate has expired, or if the cluster file lacks a statement. */
 export function analyzeWithoutCertificates(cli: CliContext, file: string, flags: Flags): Promise<Analysis> {
-  return analyzeFile(cli, file, flags, { disk: diskWithoutPem() });
+  return analyzeFile(cli, file, flags, { disk: diskWithoutPem(), acceptsAssumptions: true });
 }
 
 /** Parses `--as mesos=1.11.0,marathon=1.11.24`. If a daemon is repeated, its last version wins. */

@@ -34,6 +34,8 @@ export async function planOf(
   const { analysis: shown } = clusterFile;
   const isReusable =
     history === clusterFile.history && shown.definitions.size === 0 && !shown.diagnostics.some(comparesStates);
-  const analysis = isReusable ? shown : analyze({ ...clusterFile, history: history && { ...history, use: "named" } });
+  const analysis = isReusable
+    ? shown
+    : analyze({ ...clusterFile, history: history && { ...history, use: "named" }, acceptsAssumptions: true });
   return analysis.checked && planChange(record, analysis.checked, analysis, outputs.digestFiles);
 }

@@ -1,5 +1,6 @@
 // The clusters of a workspace. Each is analyzed on first use after a change.
 import { analyze, type Analysis, type AnalysisInput } from "../../compiler/analysis.ts";
+import { isError } from "../../compiler/reporting.ts";
 import type { History } from "../../compiler/checks/history.ts";
 import type { Disk } from "../../support/disk.ts";
 import type { FoundFile } from "../../compiler/link/includes.ts";
@@ -92,7 +93,7 @@ export function createProject({ disk, documents, files, settingsOf, environment,
       history: histories.get(identity),
       settings,
     };
-    const analysis = analyze(clusterFile);
+    const analysis = analyzeForEditor(clusterFile);
     if (analysis.checked !== undefined) lastValid.set(identity, analysis);
     return {
       ...clusterFile,
@@ -146,4 +147,13 @@ export function createProject({ disk, documents, files, settingsOf, environment,
       mainFiles = undefined;
     },
   };
+}
+
+/** Reports a missing statement, such as `os`, but keeps the features that require a checked cluster, such as the generated files. */
+function analyzeForEditor(input: AnalysisInput): Analysis {
+  const analysis = analyze(input);
+  const errors = analysis.diagnostics.filter(isError);
+  if (errors.length === 0 || errors.some(({ code }) => code.isAssumption !== true)) return analysis;
+  const { cluster, checked } = analyze({ ...input, acceptsAssumptions: true });
+  return { ...analysis, cluster, checked };
 }

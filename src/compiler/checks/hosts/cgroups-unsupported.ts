@@ -119,6 +119,11 @@ export function cgroupsAdvice(cluster: Cluster, member: Member): Advice | undefi
   return limit && remedies(cluster, limit, member, undefined);
 }
 
+/** Whether the daemon supports the cgroups of its host, with the member's options. */
+export function supportsCgroups(member: Member): boolean {
+  return !member.role.target.cgroups.some((limit) => isLimited(limit, member));
+}
+
 /** The possible fixes, most common first. */
 function remedies(
   cluster: Cluster,

@@ -3,17 +3,18 @@ import { advise, assignment, clusterOwner } from "../../diagnostics/advice.ts";
 import { formatList } from "../../diagnostics/wording.ts";
 import { membersOn } from "../../model/cluster.ts";
 import { declareCheck } from "../check.ts";
+import { addClusterSetting } from "../fixes.ts";
 
 export default declareCheck({
   code: "os-assumed",
-  severity: "information",
-  rank: "suggestion",
+  severity: "error",
+  isAssumption: true,
   // Existing files have no such setting. The summary of `check` names what it assumed for them.
   existingFiles: false,
   title: "node without an operating system",
-  why: `The operating system determines the init system, the paths of the generated files, and the version of ZooKeeper that the distribution packages. Without \`os\`, mesosc generates and checks the files for Debian 12. On a different system, a service may not find its files, or may run a version that ignores some of its options.
+  why: `The operating system determines the init system, the paths of the generated files, and the version of ZooKeeper that the distribution packages. With the files for a different system, a service may not start, or may run a version that ignores some of its options. So \`os\` has no default.
 
-Set \`os\` in the cluster block, and in the block of each node that differs. \`mesosc explain os\` lists the names.`,
+Set \`os\` in the cluster block, and in the block of each node that differs. \`mesosc explain os\` lists the names. If the cluster was deployed without \`os\`, its files are those for Debian 12, and the quick fix keeps them. Commands that deploy nothing, such as \`status\`, \`restart\` and \`restore\`, work in spite of this error.`,
   bad: `
 cluster c
         ^ no \`os\`
@@ -26,14 +27,15 @@ ensemble main on z[1..3]`,
     const nodes = cluster.nodes.filter((node) => node.lacksOs === true && membersOn(cluster, node).length > 0);
     const [first] = nodes;
     if (first === undefined) return;
-    const { name, title } = first.platform;
+    const { name } = first.platform;
     const isSetElsewhere = cluster.nodes.some(({ lacksOs }) => lacksOs !== true);
     const scope = isSetElsewhere ? ` for ${formatList(nodes.map((node) => node.name))}` : "";
     yield {
       span: isSetElsewhere ? first.span : cluster.span,
-      message: `\`os\` isn't set${scope}, so mesosc assumes ${title}`,
+      message: `\`os\` isn't set${scope}`,
       label: "no `os`",
-      help: advise`set ${assignment(clusterOwner, "os", name)} in the cluster block, or another name that \`mesosc explain os\` lists`,
+      help: advise`set \`os\` in the cluster block to one of the names that \`mesosc explain os\` lists;\nif the cluster was deployed without it, ${assignment(clusterOwner, "os", name)} keeps its files`,
+      fix: addClusterSetting(cluster, `os = ${name}`),
     };
   },
 });

@@ -14,6 +14,8 @@ export interface VersionInUse {
   readonly layout: LayoutFacts;
   /** The members that run it, except those that are deployed like the previous one. */
   readonly members: readonly [Member, ...Member[]];
+  /** `Mesos` */
+  readonly name: string;
   /** `Mesos 1.11.0` */
   readonly title: string;
   /** The setting that selects the version. */
@@ -34,6 +36,7 @@ export function versionsInUse({ roles }: Cluster, matches: (use: VersionInUse) =
           member,
           members: [member],
           layout,
+          name,
           title: withVersion(member.role, name, member.release),
           span: written?.span ?? span,
         });
@@ -58,6 +61,14 @@ function isDeployedLike(member: Member, other: Member | undefined): boolean {
 /** Whether the version number selects what runs, as the directory of a tarball or the tag of an image. */
 export function isSelectedByVersion({ prefix, partOf, isImage }: LayoutFacts): boolean {
   return isImage === true || (prefix !== undefined && partOf === undefined);
+}
+
+/** Whether the version is too unsafe to follow from the operating system, or to be assumed. */
+export function mustBeNamed({ traits }: DaemonTarget, version: Version | undefined): boolean {
+  return (
+    version !== undefined &&
+    traits["cannot-prevent-lost-writes"]?.some((range) => inVersionRange(range, version)) === true
+  );
 }
 
 export function endOfLifeOf({ lifecycle }: DaemonTarget, version: Version): EndOfLife | undefined {

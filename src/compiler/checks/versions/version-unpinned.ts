@@ -1,19 +1,32 @@
-// version-unpinned: a tarball or an image whose version the cluster file doesn't state.
-import { advise } from "../../diagnostics/advice.ts";
-import { versionAdvice } from "../member-advice.ts";
+// version-unpinned: a daemon whose version the cluster file has to state, but doesn't.
+import { groupBy } from "../../../support/group-by.ts";
+import { compareVersions, type Version } from "../../catalog/version.ts";
+import { advise, clusterOwner, either, newValue, type Advice } from "../../diagnostics/advice.ts";
+import type { Fix } from "../../diagnostics/code.ts";
+import { joinNames } from "../../link/names/collapse-ranges.ts";
+import { membersOf, type Cluster, type Member } from "../../model/cluster.ts";
+import { withRelease } from "../../model/member-settings.ts";
+import { recommendedVersion } from "../../model/recommended-version.ts";
+import { appendItems } from "../../syntax/edits.ts";
+import { productVersions } from "../../targets/facts/product-versions.ts";
 import { declareCheck } from "../check.ts";
-import { currentVersion, endOfLifeOf, isSelectedByVersion, versionsInUse, type VersionInUse } from "./lifecycle.ts";
+import { addClusterSetting } from "../fixes.ts";
+import { supportsCgroups } from "../hosts/cgroups-unsupported.ts";
+import { versionAdvice } from "../member-advice.ts";
+import { currentVersion, mustBeNamed, versionsInUse, type VersionInUse } from "./lifecycle.ts";
 
 export default declareCheck({
   code: "version-unpinned",
-  severity: "information",
-  rank: "version",
-  // The problem is in how mesosc installs the daemon or writes its files.
+  severity: "error",
+  isAssumption: true,
+  // Existing files have no such setting. The summary of `check` names what it assumed for them.
   existingFiles: false,
-  title: "tarball or image without a version",
-  why: `Without \`version\`, mesosc uses its default version for the directory of a tarball, the tag of an image, and all checks. That default stays the same so that existing clusters don't change, and it may be years old. Set the version that the hosts run, or a current one for a new cluster.
+  title: "daemon without a version",
+  why: `The version determines which options a daemon has, which defects mesosc has to work around, and the directory of a tarball or the tag of an image. So it has no default, unless the operating system's own package determines it. Set the version that the hosts run, or a current one for a new cluster.
 
-\`mesosc compile\` and \`mesosc graph\` summarize all notices about versions in one line. This diagnostic never fails \`--strict\`. To enforce it, set its severity to \`error\` in mesosc.json.`,
+ZooKeeper 3.4 can lose acknowledged writes, and has no setting that prevents it. If the operating system packages that version, as Debian 11 and Ubuntu 22.04 do, use a current tarball, or accept the risk by naming the package's version.
+
+If the cluster was deployed without a version, the quick fix writes the one that its files were generated for, so that nothing changes. Commands that deploy nothing, such as \`status\`, \`restart\` and \`restore\`, work in spite of this error.`,
   bad: `
 cluster c { os = debian12 }
 node z[1..3] at 10.0.0.[1..3]
@@ -22,22 +35,83 @@ ensemble main on z[1..3] { packaging = tarball  user = zookeeper }
   good: ["tarball", "tarball  version = 3.9.7"],
   complete: true,
   *run(cluster) {
-    for (const { member, members, layout, title, span } of versionsInUse(cluster, isUnpinned)) {
-      const { target } = member.role;
-      // A successor is a different product.
-      const current = endOfLifeOf(target, member.version)?.successor === undefined ? currentVersion(target) : undefined;
-      const version = versionAdvice(cluster, members, current ?? member.release);
-      yield {
-        span,
-        brief: { subject: title, remark: "assumed version" },
-        message: `the ${layout.isImage === true ? "image" : "tarball"} has no version, so mesosc assumes ${title}`,
-        label: "no `version`",
-        help: advise`set \`version\` to the version that you install${current === undefined ? ", such as" : "; the newest is"} ${version}`,
-      };
+    for (const use of versionsInUse(cluster, isUnpinned)) {
+      const { member, layout, name, title, span } = use;
+      const { release, role, node } = member;
+      const ofProgram = membersOf(cluster.roles.filter(({ target }) => target.program === role.target.program));
+      const current = adviseCurrent(cluster, use, ofProgram);
+      const assumed = advise`\`versions { ${role.target.program} = ${newValue(clusterOwner, ["versions", role.target.program], release)} }\``;
+      const fix = pinAssumed(cluster, release, ofProgram);
+      if (layout.ofPlatform === true) {
+        yield {
+          span,
+          message: `${node.platform.title} packages ${title}, which can lose acknowledged writes and has no setting to prevent that`,
+          label: "no `version`",
+          help: either(
+            [advise`use ${current}`, advise`accept the risk with ${assumed} in the cluster block`],
+            ";\nor ",
+          ),
+          fix,
+        };
+      } else {
+        yield {
+          span,
+          message: `the version of ${name} isn't set`,
+          label: "no `version`",
+          help: either(
+            [
+              advise`set the version that the hosts run, or for a new cluster ${current}`,
+              advise`if the cluster was deployed without a version, ${assumed} in the cluster block keeps its files`,
+            ],
+            ";\n",
+          ),
+          fix,
+        };
+      }
     }
   },
 });
 
-function isUnpinned({ member, layout }: VersionInUse): boolean {
-  return member.versionOrigin.kind === "default" && isSelectedByVersion(layout);
+function isUnpinned({ member: { versionOrigin, version, role }, layout }: VersionInUse): boolean {
+  if (versionOrigin.kind !== "default") return false;
+  return layout.ofPlatform === true ? mustBeNamed(role.target, version) : role.target.requiresVersion;
+}
+
+/** The version for a new cluster: the recommended one if the hosts can install and run it, or else the newest that they can. */
+function adviseCurrent(
+  cluster: Cluster,
+  { member, members, layout }: VersionInUse,
+  ofProgram: readonly Member[],
+): Advice {
+  const { target } = member.role;
+  const bundled = productVersions(target, layout)
+    ?.map(({ release }) => release)
+    .sort(compareVersions)
+    .at(-1);
+  if (bundled !== undefined)
+    return advise`${newValue(member.role, "version", bundled)}, which the newest ${member.packaging} includes`;
+  const candidates = [currentVersion(target) ?? [], target.releases.toReversed()].flat();
+  const hosts = [...groupBy(ofProgram, ({ role, node }) => `${role.name} ${node.cgroups}`).values()].map(
+    ([first]) => first,
+  );
+  const running = candidates.filter((version) => hosts.every((each) => supportsCgroups(withRelease(each, version))));
+  const best = layout.ofPlatform === true ? running[0] : recommendedVersion(members, running)?.version;
+  return versionAdvice(cluster, members, best ?? member.release);
+}
+
+/** States `release` for exactly the members for which it is assumed. Nodes with different packages can have different ones. */
+function pinAssumed(cluster: Cluster, release: Version, ofProgram: readonly Member[]): Fix | undefined {
+  const unstated = ofProgram.filter(({ versionOrigin }) => versionOrigin.kind === "default");
+  const members = unstated.filter((member) => member.release === release);
+  if (members.length === unstated.length)
+    return addClusterSetting(cluster, `${members[0]?.role.target.program} = ${release}`, "versions");
+  const setting = `version = ${release}`;
+  const edits = Array.from(
+    groupBy(members, ({ role }) => role),
+    ([role, own]) => {
+      const nodes = joinNames(own.map(({ node }) => node.name));
+      return appendItems(role.syntax, [own.length === role.members.length ? setting : `on ${nodes} { ${setting} }`]);
+    },
+  );
+  return { title: `Add \`${setting}\``, edits };
 }

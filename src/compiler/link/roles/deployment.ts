@@ -163,7 +163,7 @@ function versionOf(service: Service): Found<Version> & Pick<ExplicitValue, "leve
 
   const found = explicitValue("version", service, (daemon, text) => knownVersion(daemon, text) !== undefined);
   if (found === undefined) {
-    const how = `mesosc's default version of ${target.title}`;
+    const how = `the ${target.requiresVersion ? "assumed" : "default"} version of ${target.title}`;
     return { value: target.defaultRelease, origin: { kind: "default", how } };
   }
   const { value, origin, entry } = found;
@@ -318,28 +318,20 @@ function hasOwnSource(version: Version, { settings, node, context: { resolver } 
 /** A daemon that comes with another product exists only in the versions that the product bundles. */
 function checkBundled({ value, origin }: Found<Version>, packaging: Found<string>, service: Service): void {
   const { target, context } = service;
-  // The message points at the written version, or at the written packaging if the version is only mesosc's default.
-  const cause = origin.kind === "default" ? packaging.origin : origin;
-  if (cause.kind !== "written") return;
+  // `version-unpinned` reports a missing version.
+  if (origin.kind !== "written") return;
   const layout = target.packagings[packaging.value]?.find((each) => inVersionRange(each, dataVersion(target, value)));
   const bundled = layout === undefined ? undefined : productVersions(target, layout)?.map(({ release }) => release);
   if (bundled === undefined || bundled.includes(value)) return;
   const versions = [...new Set(bundled)].sort(compareVersions);
-  const daemon = `${target.title} ${value}`;
-  const words =
-    cause === origin
-      ? {
-          message: `no known version of ${packaging.value} includes ${daemon}`,
-          label: `not available with \`packaging = ${packaging.value}\``,
-        }
-      : {
-          message: `mesosc assumes ${daemon}, which no known version of ${packaging.value} includes`,
-          label: "requires `version = …`",
-        };
+  const words = {
+    message: `no known version of ${packaging.value} includes ${target.title} ${value}`,
+    label: `not available with \`packaging = ${packaging.value}\``,
+  };
   const help =
-    (cause === origin ? asProductVersion(value, service)?.help : undefined) ??
+    asProductVersion(value, service)?.help ??
     `use the version of the installed ${target.program}-*.jar; known versions are ${versions.join(", ")}`;
-  context.report(diagnose(releaseUnpackaged, cause.span, { ...words, help }));
+  context.report(diagnose(releaseUnpackaged, origin.span, { ...words, help }));
 }
 
 function supportsPlatform({ families }: LayoutFacts, { family }: Platform): boolean {

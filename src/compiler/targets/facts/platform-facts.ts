@@ -33,7 +33,7 @@ export interface Platform {
    */
   readonly systems?: readonly SystemName[];
   readonly family: "debian" | "redhat";
-  /** The default platform, used if a cluster file doesn't set `os`. */
+  /** The platform that stands in for a missing `os`, and that the quick fix of `os-assumed` writes. */
   readonly isUsual?: true;
   readonly cgroups?: Cgroups;
   /** The Linux kernel version. */

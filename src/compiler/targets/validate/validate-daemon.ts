@@ -21,7 +21,7 @@ export function* daemonErrors(json: ParsedJson<DaemonManifest>, templates: reado
 }
 
 function* versionErrors(json: ParsedJson<DaemonManifest>): Generator<Diagnostic> {
-  const { releases, defaultRelease, packagings } = json.value;
+  const { releases, packagings } = json.value;
   const layouts = Object.values(packagings).flat();
   for (const [index, version] of releases.entries()) {
     const previous = releases[index - 1];
@@ -32,8 +32,11 @@ function* versionErrors(json: ParsedJson<DaemonManifest>): Generator<Diagnostic>
     if (!layouts.some((layout) => inVersionRange(layout, version)))
       yield targetError(json, ["releases", index], { problem: `no packaging has a layout for ${version}` });
   }
-  if (defaultRelease !== undefined && !releases.includes(defaultRelease))
-    yield targetError(json, ["defaultRelease"], { problem: `defaultRelease ${defaultRelease} is not in releases` });
+  for (const key of ["defaultRelease", "assumedRelease"] as const) {
+    const version = json.value[key];
+    if (version !== undefined && !releases.includes(version))
+      yield targetError(json, [key], { problem: `${key} ${version} is not in releases` });
+  }
 }
 
 function* defaultPackagingErrors(json: ParsedJson<DaemonManifest>): Generator<Diagnostic> {

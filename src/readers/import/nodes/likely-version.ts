@@ -7,7 +7,7 @@ import type { ConfiguredOption } from "../../hosts/daemon-arguments.ts";
 import { resolveOption } from "../../hosts/resolve-option.ts";
 import { traceBack } from "../../hosts/syntax/trace-back.ts";
 import { compareVersions, inVersionRange, type Version } from "../../../compiler/catalog/version.ts";
-import { currentVersion } from "../../../compiler/checks/versions/lifecycle.ts";
+import { currentVersion, mustBeNamed } from "../../../compiler/checks/versions/lifecycle.ts";
 import { isInJavaRange, javaVersionInPath, supportedJava } from "../../../compiler/model/java/java-runtime.ts";
 import { firstOfEach, groupBy } from "../../../support/group-by.ts";
 import { productVersions } from "../../../compiler/targets/facts/product-versions.ts";
@@ -123,7 +123,13 @@ export function likelyPlatforms(
   const usual = defaultPlatform(platforms).name;
   const names = closest.map(({ name }) => name).reverse();
   const first = names.includes(usual) ? usual : (names[0] ?? usual);
-  return [first, ...names.filter((name) => name !== first)];
+  const others = names.filter((name) => name !== first);
+  // A package that can lose writes needs evidence: the hosts' system, or errors with the usual one.
+  const impliesUnsafePackage = daemons
+    .filter(isSystemPackage)
+    .some(({ target }) => mustBeNamed(target, platforms.get(first)?.packages?.[target.program]));
+  const prefersUsual = impliesUnsafePackage && unsupportedSystem === "" && byOptions.some(({ name }) => name === usual);
+  return prefersUsual ? [usual, first, ...others] : [first, ...others];
 }
 
 /** Whether the platform has the daemon's init system, its paths and, for a system package, its version. */

@@ -56,7 +56,10 @@ async function run(cli: CliContext, { operands, flags }: Call): Promise<ExitCode
   const { operand, file, ansibleArguments } = splitOperands(operands);
   const isDryRun = flags["dryRun"] === true;
   // The checks that compare with the deployed state don't apply: a restore may downgrade, or replace all servers.
-  const analysis = await analyzeFile(cli, file ?? onlyClusterFile(cli.folder), flags, { needsSecrets: !isDryRun });
+  const analysis = await analyzeFile(cli, file ?? onlyClusterFile(cli.folder), flags, {
+    needsSecrets: !isDryRun,
+    acceptsAssumptions: true,
+  });
   const cluster = checkedOrReported(cli, analysis);
   if (cluster === undefined) return 2;
   const ssh = sshSettings(flags, cli, cluster);

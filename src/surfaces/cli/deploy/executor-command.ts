@@ -53,7 +53,7 @@ export async function runOperation(
   const isRollout = command === "apply";
   const allowed = allowedConsents(flags);
   const file = given ?? onlyClusterFile(cli.folder);
-  const inputs = { needsSecrets: true, disk: unchangingDisk() };
+  const inputs = { needsSecrets: true, acceptsAssumptions: !isRollout, disk: unchangingDisk() };
   const analysis = await analyzeFile(cli, file, flags, inputs);
   const cluster = checkedOrReported(cli, analysis);
   // A maintenance step for whole hosts prints a line for each service, so the display's columns must fit the services' names.

@@ -10,19 +10,19 @@ export function daemonCard(analysis: Analysis, daemon: string): string | undefin
   const targets = targetsOf(analysis, daemon);
   const [first] = targets;
   if (first === undefined) return undefined;
-  const { releases, defaultRelease } = first;
-  return `${head(daemon, targets)}\n\n- ${releases.length} versions, ${rangeText(releases)}\n- default \`${defaultRelease}\``;
+  const { releases, defaultRelease, requiresVersion } = first;
+  return `${head(daemon, targets)}\n\n- ${releases.length} versions, ${rangeText(releases)}${requiresVersion ? "" : `\n- default \`${defaultRelease}\``}`;
 }
 
 export function versionCard(analysis: Analysis, daemon: string, version: Version): string {
   const targets = targetsOf(analysis, daemon);
-  const { releases = [], defaultRelease } = targets[0] ?? {};
+  const { releases = [], defaultRelease, requiresVersion } = targets[0] ?? {};
   const running = (analysis.cluster?.roles ?? []).filter(
     ({ target, members }) => target.program === daemon && members.some((member) => member.release === version),
   );
   const lines = [
     describeVersion(version, releases),
-    ...(version === defaultRelease ? ["default"] : []),
+    ...(version === defaultRelease && requiresVersion === false ? ["default"] : []),
     ...running.map((role) => `used by ${roleTitle(role)}`),
   ];
   return [head(version, targets), lines.map((line) => `- ${line}`).join("\n")].join("\n\n");

@@ -98,7 +98,11 @@ export function suggestVersions(daemon: string, { analysis }: FilePosition): Sug
   return [...target.releases]
     .sort(compareVersions)
     .reverse()
-    .map((label) => ({ kind: "version", label, detail: label === target.defaultRelease ? "default" : undefined }));
+    .map((label) => ({
+      kind: "version",
+      label,
+      detail: label === target.defaultRelease && !target.requiresVersion ? "default" : undefined,
+    }));
 }
 
 /** An alias can refer to neither itself nor another alias. */

@@ -151,7 +151,9 @@ async function recoverPasswords(request: RecoveryRequest, files: HostSecrets["fi
     const disk = diskWithoutPem();
     const text = (path: string): string => given.find((each) => each.path === path)?.value ?? disk.text(path);
     const environment = { ...cli.environment, ...variables };
-    return (await analyzeFile({ ...cli, environment }, file, flags, { disk: { ...disk, text } })).checked;
+    return (
+      await analyzeFile({ ...cli, environment }, file, flags, { disk: { ...disk, text }, acceptsAssumptions: true })
+    ).checked;
   };
   const found = await matchSecrets(files, analyzeWith);
   const [notes, problems, saved]: [string[], string[], string[]] = [[], [], []];

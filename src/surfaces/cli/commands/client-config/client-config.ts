@@ -63,7 +63,7 @@ export const clientConfig: CliCommand = {
       const help = flags["alerts"] === true ? `use --for ${scraper}` : "use --for kafka, for example";
       throw new UsageError("client-config: missing --for", help);
     }
-    const analysis = await analyzeFile(cli, file, flags);
+    const analysis = await analyzeFile(cli, file, flags, { acceptsAssumptions: true });
     const { checked: cluster } = analysis;
     if (cluster === undefined) {
       printDiagnostics(cli, analysis);

@@ -131,7 +131,11 @@ async function readRevision(revision: string, { cli, flags, file }: PlanCall): P
   const original = resolve(cli.folder, file);
   const baseline = await atRevision(original, revision, async (copy, formerName): Promise<Baseline> => {
     // The revision's certificates may have expired, and their keys may be gone.
-    const [analysis] = await analyzeFiles(cli, [copy], flags, { original, disk: diskWithoutPem() });
+    const [analysis] = await analyzeFiles(cli, [copy], flags, {
+      original,
+      disk: diskWithoutPem(),
+      acceptsAssumptions: true,
+    });
     const hasSyntaxErrors = analysis?.diagnostics.some(({ code }) => code.code === syntaxError.code);
     if (analysis?.cluster === undefined || hasSyntaxErrors === true) {
       if (analysis !== undefined) printDiagnostics(cli, analysis);

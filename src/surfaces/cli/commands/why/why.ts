@@ -27,7 +27,7 @@ export const why: CliCommand = {
     });
   },
   async run(cli, { operands: [operand, file], flags }): Promise<ExitCode> {
-    const analysis = await analyzeFile(cli, file ?? onlyClusterFile(cli.folder), flags);
+    const analysis = await analyzeFile(cli, file ?? onlyClusterFile(cli.folder), flags, { acceptsAssumptions: true });
     const cluster = checkedOrReported(cli, analysis);
     if (cluster === undefined) return 1;
     if (operand === undefined) cli.stdout.write(cluster.nodes.map(({ name }) => `${name}\n`).join(""));

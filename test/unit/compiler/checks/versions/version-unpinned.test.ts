@@ -1,0 +1,117 @@
+// The errors for a missing version or `os`, their fixes, and the commands that work in spite of them.
+import { execFileSync } from "node:child_process";
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { describe } from "../../../../../src/compiler/diagnostics/describe.ts";
+import { applyFix } from "../../../../../src/compiler/diagnostics/fixes.ts";
+import { generate } from "../../../../../src/compiler/generate/generate.ts";
+import { printSnapshot } from "../../../../../src/compiler/emit/snapshot.ts";
+import { analysisOf, diagnosticsOf, settingsWith } from "../../../../helpers/analyze.ts";
+import { mesosc } from "../../../../helpers/cli.ts";
+import { testMessages } from "../../../../helpers/findings.ts";
+import { strictFolder } from "../../../../helpers/folder.ts";
+
+const strict = { settings: settingsWith("os-assumed", "version-unpinned") };
+
+const servers = (cluster: string, block = ""): string =>
+  `cluster c ${cluster}\nnode z[1..3] at 10.0.0.[1..3]\nensemble main on z* ${block}\n`;
+const mesos = (cluster: string, frameworks = ""): string =>
+  `${servers(cluster)}node a1 at 10.0.1.1\nmasters on z*\nagents on a1\n${frameworks}`;
+const unset = (name: string): string => `the version of ${name} isn't set`;
+
+testMessages(
+  "version-unpinned",
+  {
+    "the system's package": [servers("{ os = debian12 }")],
+    "a system without a package": [servers("{ os = rhel9 }"), unset("ZooKeeper")],
+    ...Object.fromEntries(
+      ["tarball", "kafka", "confluent", "bigtop"].map((packaging) => [
+        `the packaging ${packaging}`,
+        [servers("{ os = debian12 }", `{ packaging = ${packaging} }`), unset("ZooKeeper")],
+      ]),
+    ),
+    "a package of 3.4": [
+      servers("{ os = ubuntu22.04 }"),
+      "Ubuntu 22.04 packages ZooKeeper 3.4.13, which can lose acknowledged writes and has no setting to prevent that",
+    ],
+    "a package of 3.4 that the file names": [servers("{ os = ubuntu22.04 }", "{ version = 3.4.13 }")],
+    "masters and agents": [mesos("{ os = debian12 }"), unset("Mesos")],
+    "a framework": [
+      mesos("{ os = debian12  versions { mesos = 1.11.0 } }", "framework chronos on z*"),
+      unset("Chronos"),
+    ],
+  },
+  strict,
+);
+
+test.each([
+  [servers("{ os = rhel9 }"), /for a new cluster 3\.9\.\d+ /],
+  [servers("{ os = debian11 }"), /^use 3\.9\.\d+ .* with `packaging = tarball`/],
+  [mesos("{ os = debian12 }"), /for a new cluster 1\.11\.0-0\.\d+\.\d+ /],
+])("the help names a current version: %s", (source, expected) => {
+  expect(diagnosticsOf(source, strict).map((each) => describe(each).help)).toEqual([expect.stringMatching(expected)]);
+});
+
+function filesOf(source: string, given = {}): string {
+  return printSnapshot(generate(analysisOf(source, given).checked ?? expect.unreachable(source)));
+}
+
+test.each([
+  servers(""),
+  servers("{ os = rhel9 }"),
+  servers("{\n  os = debian11\n}"),
+  mesos("", "framework marathon on z*\nframework chronos on z*\n"),
+  mesos("{ versions { marathon = 1.9.109 } }", "framework marathon on z*\n"),
+  `cluster c\nnode z1 at 10.0.0.1 { os = debian11 }\nnode z2 at 10.0.0.2 { os = rhel9 }\nnode z3 at 10.0.0.3\nensemble main on z*\n`,
+])("the fixes keep the files of a deployed cluster, and aren't safe: %s", (source) => {
+  let fixed = source;
+  for (let pass = 0; pass < 5; pass++) {
+    const fix = diagnosticsOf(fixed, strict).find(({ code }) => code.isAssumption === true)?.fix;
+    expect(fix?.safe).toBeUndefined();
+    if (fix !== undefined) [fixed = ""] = applyFix(fix).values();
+  }
+  expect(fixed).not.toBe(source);
+  expect(filesOf(fixed, strict)).toBe(filesOf(source));
+});
+
+const unstated = servers("", "{ packaging = tarball  user = zookeeper  clientPort = 1 }").replace("10.0.0", "127.0.0");
+
+test.each([["check"], ["check", "--fix"], ["compile"], ["apply", "--dry-run"]])("`%s` fails", async (...words) => {
+  const folder = strictFolder({ "cluster.mesos": unstated });
+  const { exitCode, results, messages } = await mesosc([...words, "cluster.mesos"], { folder });
+  expect(exitCode).toBe(1);
+  expect(results + messages).toMatch(/error\[os-assumed][^]*error\[version-unpinned]/);
+  expect(readFileSync(join(folder, "cluster.mesos"), "utf8")).toBe(unstated);
+});
+
+test.each([["ports"], ["client-config", "--for", "kafka"], ["why", "z1:zoo.cfg"]])("`%s` works", async (...words) => {
+  const outcome = await mesosc(words, { folder: strictFolder({ "cluster.mesos": unstated }) });
+  expect(outcome).toMatchObject({ exitCode: 0 });
+});
+
+test("`status` probes the servers", async () => {
+  const { results, messages } = await mesosc(["status"], { folder: strictFolder({ "cluster.mesos": unstated }) });
+  expect(results).toContain("3 of 3 services down");
+  expect(results + messages).not.toMatch(/os-assumed|version-unpinned/);
+});
+
+test.each(["stop", "start", "restart"])("`%s` accepts the file, and gets as far as its operands", async (command) => {
+  const { messages } = await mesosc([command, "z9"], { folder: strictFolder({ "cluster.mesos": unstated }) });
+  expect(messages).toContain("z9");
+  expect(messages).not.toMatch(/os-assumed|version-unpinned/);
+});
+
+test("the commit that adds the statements gets a plan, which compares the files", async () => {
+  const folder = strictFolder({ "cluster.mesos": unstated });
+  const git = (...words: string[]) =>
+    execFileSync("git", ["-c", "user.name=t", "-c", "user.email=t@t", ...words], { cwd: folder });
+  git("init", "-q");
+  git("add", ".");
+  git("commit", "-qm", "first");
+  const stated = unstated.replace("cluster c", "cluster c { os = debian12  versions { zookeeper = 3.8.0 } }");
+  writeFileSync(join(folder, "cluster.mesos"), stated);
+  const { exitCode, results } = await mesosc(["plan", "--since", "HEAD", "--check"], { folder });
+  expect(results).toMatch(/no changes/i);
+  expect(exitCode).toBe(0);
+});
