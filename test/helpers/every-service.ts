@@ -85,7 +85,7 @@ export function differentScripts(scripts: readonly string[]): readonly string[] 
 }
 
 /** A labeled cluster file for each daemon in each packaging, on one operating system of each kind. */
-function packagedClusters(init: string): readonly (readonly [from: string, text: string])[] {
+export function packagedClusters(init: string): readonly (readonly [from: string, text: string])[] {
   return platformsWith(init).flatMap((os) =>
     [...targets.daemons.values()].flatMap((daemon) =>
       Object.entries(daemon.packagings).flatMap(([packaging, layouts]) => {

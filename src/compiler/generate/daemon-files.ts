@@ -9,6 +9,7 @@ import { serviceUser } from "../model/service-settings.ts";
 import { Secret, type Text } from "../../support/secret.ts";
 import { render, type View } from "../targets/render.ts";
 import type { FileFacts, Reader } from "../targets/target.ts";
+import { generatedHeader } from "../text/generated-header.ts";
 import { argumentOf, contentPath, ownFile } from "./arguments.ts";
 import type { Installation } from "./installation.ts";
 import { fillPath, fillPlaceholders, placeholdersKnown } from "./placeholders.ts";
@@ -158,17 +159,24 @@ function settingFile(installation: Installation, setting: Setting): Draft[] {
   if (!isPassedInFile(installation.member, setting) || ownFile(installation, setting.option.name) !== undefined)
     return [];
   const content = { text: passedText(setting), origin: setting.origin };
-  return [contentFile(installation, contentPath(installation, setting), content)];
+  const isGeneratedJaas = setting.value.kind === "content" && setting.value.users !== undefined;
+  const header = isGeneratedJaas ? `// ${generatedHeader}\n` : "";
+  return [contentFile(installation, contentPath(installation, setting), content, header)];
 }
 
 /** No newline is added: it would be part of a secret. */
-function contentFile(installation: Installation, path: string, content: Quotable & { readonly text: Text }): Draft {
+function contentFile(
+  installation: Installation,
+  path: string,
+  content: Quotable & { readonly text: Text },
+  header = "",
+): Draft {
   const { member, layout } = installation;
   const readBy = layout.contentReadBy ?? serviceUser(member, layout);
   const mode = content.text instanceof Secret ? "0600" : "0644";
   return createDraft(
     baseDraft({ path, readBy, mode }, installation),
-    (quoter) => quoter.quote(content),
+    (quoter) => header + quoter.quote(content),
     undefined,
     path,
   );

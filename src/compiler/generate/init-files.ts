@@ -10,6 +10,7 @@ import type { InitFile, Template } from "../targets/target.ts";
 import { memoize, memoizeLast } from "../../support/memoize.ts";
 import type { Text } from "../../support/secret.ts";
 import { render } from "../targets/render.ts";
+import { generatedHeader } from "../text/generated-header.ts";
 import { createDraft, draftMetadata, type Draft } from "./daemon-files.ts";
 import type { Installation } from "./installation.ts";
 import { libraryDirectory } from "./library.ts";
@@ -85,7 +86,8 @@ function secretsFile({ member }: Installation, { name: service }: Service): Draf
   const variables = secretVariablesOf(member);
   if (variables.length === 0) return [];
   const facts = { path: secretVariablesPath(service), mode: "0600", reader: "envfile" } as const;
-  const write: Draft["write"] = (quoter) => variables.map((each) => `${each.name}=${quoter.quote(each)}\n`).join("");
+  const write: Draft["write"] = (quoter) =>
+    [`# ${generatedHeader}\n`, ...variables.map((each) => `${each.name}=${quoter.quote(each)}\n`)].join("");
   // The last argument fills placeholders, and this path has none.
   const metadata = draftMetadata(facts, member, service, (text) => text);
   return [createDraft(metadata, write)];

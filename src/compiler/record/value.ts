@@ -9,6 +9,7 @@ import type { Member, Setting } from "../model/cluster.ts";
 import { passedText } from "../model/secret-settings.ts";
 import { isKnown, mapText, Secret, SecretDigest, type Text } from "../../support/secret.ts";
 import type { DaemonTarget } from "../targets/target.ts";
+import { withoutHeader } from "../text/generated-header.ts";
 import type { RecordText, RecordValue, ServerAddress, ServerList } from "./record.ts";
 import { parseServerAddress, suffixOf } from "./server-address.ts";
 import { hasServerId } from "./server-line.ts";
@@ -35,7 +36,7 @@ const readArgument = memoizeByText((option: Option, text) => read(text, option, 
 function read(text: string, option: Option, from: "argument" | "file"): RecordValue {
   if (hasServerId(option.name)) return parseServerAddress(text);
   const value = readText(from === "file" ? text.replace(/\n$/, "") : text, option, from);
-  if (value === undefined) return from === "file" ? new Secret(text) : hidePasswords(text);
+  if (value === undefined) return from === "file" ? new Secret(withoutHeader(text)) : hidePasswords(text);
   const printed = printValue(value, option);
   // A file can contain passwords even if the option isn't marked as sensitive; a JAAS file is an example.
   const isHidden = typeof printed === "string" && (from === "file" || option.facts.sensitive === true);
@@ -82,9 +83,9 @@ function toRecordValue(value: Value, { type }: Option, text: Text): RecordValue 
   }
 }
 
-/** The contents of a file, without the optional trailing newline. */
+/** The contents of a file, without mesosc's header and the optional trailing newline. */
 export function contentValue(text: Text): Secret {
-  const content = mapText(text, (own) => own.replace(/\n$/, ""));
+  const content = mapText(text, (own) => withoutHeader(own).replace(/\n$/, ""));
   return typeof content === "string" ? new Secret(content) : content;
 }
 

@@ -13,6 +13,7 @@ import { featureOf, type CheckedCluster, type Node } from "../../compiler/model/
 import { certificateFiles } from "../../compiler/model/tls/certificates.ts";
 import { accessFiles, accessParts } from "../../compiler/record/access-parts.ts";
 import { peerCredentialsIn } from "../../compiler/record/peer-credentials.ts";
+import { contentValue } from "../../compiler/record/value.ts";
 import { bundleId, type ServiceRecord } from "../../compiler/record/record.ts";
 import { parseState } from "../../compiler/record/state-file.ts";
 import { storesOf, storeValue } from "../../compiler/record/tls-stores.ts";
@@ -131,7 +132,7 @@ export function readHostSecrets(
     for (const { name: setting, path, file } of settings) {
       const content = byPath.get(path);
       if (content === undefined || !(storeValue(record, setting) instanceof SecretDigest)) continue;
-      values.set(setting, new Secret(content.toString().replace(/\n$/, "")));
+      values.set(setting, contentValue(content.toString()));
       // A record has `ca` only if the service was deployed with `tls = true`.
       if (file !== undefined) stores.push({ file, content, isIssued: record.ca !== undefined });
     }

@@ -2,6 +2,7 @@
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { hasServerId } from "../../../compiler/record/server-line.ts";
 import { render } from "../../../compiler/targets/render.ts";
+import { withoutHeader } from "../../../compiler/text/generated-header.ts";
 import type { Targets } from "../../../compiler/targets/target.ts";
 import { firstOfEach } from "../../../support/group-by.ts";
 import { memoize } from "../../../support/memoize.ts";
@@ -107,7 +108,7 @@ function isNamed(path: string, daemons: readonly DaemonArguments[]): boolean {
 }
 
 /**
- * Whether the file has exactly the text that mesosc generates, such as its log4j.properties.
+ * Whether the file has the text that mesosc generates, with or without the header, such as its log4j.properties.
  *
  * `view` maps a template's variables to their sources: `{ level: "setting:logging_level" }`. Each is rendered as true or false,
  * depending on whether the daemon has that option, so this only recognizes templates that print no values.
@@ -118,7 +119,9 @@ function isGenerated(path: string, text: string | undefined, daemons: readonly D
       const templateSource = nameOf(layoutPath) === nameOf(path) ? target.templates.get(template) : undefined;
       const isSet = (source: string): boolean => options.has(source.replace("setting:", ""));
       const values = Object.fromEntries(Object.entries(view).map(([name, source]) => [name, isSet(source)]));
-      return templateSource !== undefined && render(templateSource, values) === text;
+      return (
+        templateSource !== undefined && withoutHeader(render(templateSource, values)) === withoutHeader(text ?? "")
+      );
     }),
   );
 }
