@@ -1,15 +1,16 @@
 // A Vite plugin with which Node itself loads src/ and grammar/. Vitest's module runner would request each module from the
 // main process, and call a getter for each use of an import.
 import { createHash } from "node:crypto";
-import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, realpathSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { transform, version } from "esbuild";
 import glob from "fast-glob";
 import type { Plugin } from "vitest/config";
 
 const root = join(import.meta.dirname, "../..");
-/** Vitest leaves the modules below node_modules to Node. */
-const cache = join(root, "node_modules/.cache/sources");
+const checkout = createHash("sha256").update(root).digest("hex").slice(0, 8);
+/** Vitest leaves the modules below node_modules to Node. Several Git worktrees can share that directory through a link. */
+const cache = join(realpathSync(join(root, "node_modules")), `.cache/sources-${checkout}`);
 
 const read = (path: string): string => readFileSync(path, "utf8");
 const moduleOf = (source: string): string => join(cache, source.replace(/ts$/, "mjs"));
