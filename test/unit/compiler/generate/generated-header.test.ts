@@ -56,10 +56,14 @@ const users = 'users { app = secret("env:PASSWORD") }';
 test.each([
   ensemble(users),
   ensemble('peer_users { peer = secret("env:PASSWORD") }'),
-  ensemble('kerberos { principal = "zookeeper/z@EXAMPLE.COM"  keytab = "/etc/zookeeper.keytab" }'),
+  ensemble('kerberos { principal = "zookeeper/_HOST@EXAMPLE.COM"  keytab = "/etc/zookeeper.keytab" }'),
   ensemble('packaging = tarball  version = 3.9.3  environment { TOKEN = secret("env:PASSWORD") }'),
-  ensemble('backup { to = "/backup"  every = 1h }', "os = debian12  firewall = nftables"),
-  ensemble('backup { to = "/backup"  every = 1h }', "os = debian12  init = sysv  firewall = nftables"),
+  ...["systemd", "sysv"].map(
+    (
+      init,
+    ) => `${ensemble('backup { to = "/backup"  every = 1h }', `os = debian12  init = ${init}  firewall = nftables`)}
+client app at 10.0.1.1 { zk = main/app }`,
+  ),
 ])("the files of a feature have the header: %#", (text) => {
   expect(filesWithoutHeader(text)).toEqual([]);
 });
