@@ -13,17 +13,21 @@ export interface Run {
 }
 
 /**
- * The mesosc.json above all temporary directories. Like `offByDefault` in analyze.ts, it lets a test omit `os` and the versions.
- * `strictFolder` in folder.ts creates a directory to which it doesn't apply.
+ * The severities in the mesosc.json above all temporary directories. Like `offByDefault` in analyze.ts, they let a test omit `os` and
+ * the versions. `strictFolder` in folder.ts creates a directory to which they don't apply.
  */
-const temporarySettings = { severities: { "os-assumed": "off", "version-unpinned": "off" } };
+export const withoutStatements: ReadonlyMap<string, "off"> = new Map([
+  ["os-assumed", "off"],
+  ["version-unpinned", "off"],
+]);
 
 /** Creates the directories and cgroups, and passes them to child processes in the environment. */
 export function beginRun({ withGroups = true } = {}): Run {
   const name = ownedName();
   const [disk, memory] = [join(bases.disk, name), join(bases.memory, name)];
   for (const folder of new Set([disk, memory])) mkdirSync(folder, { mode: 0o755 });
-  for (const folder of [disk, memory]) writeFileSync(join(folder, "mesosc.json"), JSON.stringify(temporarySettings));
+  for (const folder of [disk, memory])
+    writeFileSync(join(folder, "mesosc.json"), JSON.stringify({ severities: Object.fromEntries(withoutStatements) }));
   const run: Run = { name, folders: [disk, memory], groups: withGroups ? groupsOf(name) : [] };
   process.env["TMPDIR"] = disk;
   process.env["MESOSC_TESTS"] = JSON.stringify(run);

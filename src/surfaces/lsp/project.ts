@@ -154,6 +154,6 @@ function analyzeForEditor(input: AnalysisInput): Analysis {
   const analysis = analyze(input);
   const errors = analysis.diagnostics.filter(isError);
   if (errors.length === 0 || errors.some(({ code }) => code.isAssumption !== true)) return analysis;
-  const { cluster, checked } = analyze({ ...input, acceptsAssumptions: true });
-  return { ...analysis, cluster, checked };
+  const { diagnostics, allowed } = analysis;
+  return { ...analyze({ ...input, acceptsAssumptions: true }), diagnostics, allowed, input };
 }

@@ -47,6 +47,11 @@ test("a manifest can omit keys that have defaults", () => {
   });
 });
 
+test("a cluster file has to state a version, unless the manifest has a default or only one", () => {
+  const requires = (manifest: object) => link(raw(manifest)).daemons.get("aurora")?.requiresVersion;
+  expect([{}, { defaultRelease: "1.1" }, { releases: ["1.1"] }].map(requires)).toEqual([true, false, false]);
+});
+
 test("options are read once, when first needed", () => {
   const broken = link(raw({}, "no JSON")).daemons.get("aurora");
   expect(broken?.title).toBe("Aurora");

@@ -66,8 +66,7 @@ Requires a key, a certificate and a build with SSL support.`,
   expect(await hoverAt(around("environment { TZ| = UTC }"))).toBeUndefined();
 });
 
-const { releases: versions = [], defaultRelease: defaultVersion = "" } =
-  linkedBuiltinTargets().daemons.get("mesos-master") ?? {};
+const { releases: versions = [] } = linkedBuiltinTargets().daemons.get("mesos-master") ?? {};
 const known = `${versions.length} versions, 0.19.0 to ${versions.at(-1) ?? ""}`;
 
 const versionCard = (version: string) => hoverAt(around("").replace("1.11.0", version.replace(".", "|.")));
@@ -80,8 +79,8 @@ test.each([
   expect(await versionCard(version)).toBe(`**\`${version}\`** · Mesos agent, Mesos master\n\n${expected}`);
 });
 
-test("the default version and the latest version are labeled", async () => {
-  expect(await versionCard(defaultVersion)).toContain("\n- default\n- used by masters");
+test("the latest version is labeled, and none as the default", async () => {
+  expect(await versionCard("1.11.0")).toContain(`\n- one of ${known}\n- used by masters`);
   expect(await versionCard(versions.at(-1) ?? "")).toContain(`\n- latest of ${versions.length} versions\n`);
 });
 

@@ -23,6 +23,7 @@ function completed(text: string, item: CompletionItem, typed: Readonly<Record<nu
 }
 
 interface WriterOptions {
+  readonly isStrict?: boolean;
   readonly name?: string;
   readonly others?: Readonly<Record<string, string>>;
   readonly capabilities?: ClientCapabilities;

@@ -7,10 +7,12 @@ import { describe } from "../../../../../src/compiler/diagnostics/describe.ts";
 import { applyFix } from "../../../../../src/compiler/diagnostics/fixes.ts";
 import { generate } from "../../../../../src/compiler/generate/generate.ts";
 import { printSnapshot } from "../../../../../src/compiler/emit/snapshot.ts";
+import { isError } from "../../../../../src/compiler/reporting.ts";
 import { analysisOf, diagnosticsOf, settingsWith } from "../../../../helpers/analyze.ts";
 import { mesosc } from "../../../../helpers/cli.ts";
 import { testMessages } from "../../../../helpers/findings.ts";
 import { strictFolder } from "../../../../helpers/folder.ts";
+import { openTexts } from "../../../surfaces/lsp/in-memory.ts";
 
 const strict = { settings: settingsWith("os-assumed", "version-unpinned") };
 
@@ -114,4 +116,20 @@ test("the commit that adds the statements gets a plan, which compares the files"
   const { exitCode, results } = await mesosc(["plan", "--since", "HEAD", "--check"], { folder });
   expect(results).toMatch(/no changes/i);
   expect(exitCode).toBe(0);
+});
+
+test("the editor shows the errors, and still has a cluster from which it can generate files", () => {
+  const session = openTexts(unstated, { isStrict: true });
+  const { checked, cluster, diagnostics = [] } = session.analyzedFile(session.uri())?.analysis ?? {};
+  expect(diagnostics.filter(isError).map(({ code }) => code.code)).toEqual(["os-assumed", "version-unpinned"]);
+  expect(checked).toBeDefined();
+  expect(checked).toBe(cluster);
+});
+
+test("an `allow` comment and mesosc.json can accept the assumptions", async () => {
+  const folder = strictFolder({
+    "cluster.mesos": unstated.replace("cluster c", "cluster c # mesosc: allow os-assumed a test"),
+    "mesosc.json": '{ "severities": { "version-unpinned": "off" } }',
+  });
+  expect(await mesosc(["check"], { folder })).toMatchObject({ exitCode: 0 });
 });
