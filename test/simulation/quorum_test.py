@@ -25,6 +25,14 @@ class SharedCases(unittest.TestCase):
                 is_listed = any(set(each) <= set(present) for each in case["quorums"])
                 self.assertEqual(quorum.is_met_by(f"server.{each}" for each in present), is_listed, (case, present))
 
+    def test_a_secret_in_a_record_is_not_a_plain_majority(self) -> None:
+        voters = ["server.1", "server.2", "server.3"]
+        secret = {"secret": "0123456789abcdef"}
+        for options in ({"group.1": secret}, {"group.1": "1:2:3", "weight.1": secret}):
+            quorum = Quorum.in_options(voters, options)
+            self.assertTrue(quorum.is_met_by(voters))
+            self.assertFalse(any(quorum.is_met_without([each]) for each in voters))
+
 
 def refusal_of_restart(host: str, *stopped: str) -> str | None:
     weights = {"z1": 2, "z2": 2, "z3": 1, "z4": 1, "z5": 1}

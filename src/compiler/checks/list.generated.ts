@@ -121,6 +121,7 @@ export { default as ensembleGroups } from "./zookeeper/ensemble-groups.ts";
 export { default as ensembleIpv6 } from "./zookeeper/ensemble-ipv6.ts";
 export { default as ensembleObservers } from "./zookeeper/ensemble-observers.ts";
 export { default as ensembleSingle } from "./zookeeper/ensemble-single.ts";
+export { default as groupSecret } from "./zookeeper/group-secret.ts";
 export { default as groupWrong } from "./zookeeper/group-wrong.ts";
 export { default as kerberosPrincipal } from "./zookeeper/kerberos-principal.ts";
 export { default as loginUnusable } from "./zookeeper/login-unusable.ts";

@@ -45,10 +45,9 @@ export function weightedQuorum(options: Options): Quorum | undefined {
   return groups.map((ids) => Object.fromEntries(ids.map((id) => [id, weightOf([id])])));
 }
 
-/** The `weightedQuorum` of these members, by node name. Undefined also if a group is a secret, which no plan may contain. */
+/** The `weightedQuorum` of these members, by node name. `group-secret` ensures that no group or weight is a secret. */
 export function weightedQuorumOf(members: readonly Member[]): Quorum | undefined {
   const settings = [...(members[0]?.settings.values() ?? [])].filter(({ option }) => isGroupOption(option.name));
-  if (settings.some(({ secret }) => secret !== undefined)) return undefined;
   const names = new Map(members.map(({ id, node }) => [String(id), node.name]));
   return weightedQuorum(settings.map(({ option, text }) => [option.name, text]))?.map((group) =>
     Object.fromEntries(Object.entries(group).map(([id, weight]) => [names.get(id) ?? `ID ${id}`, weight])),

@@ -32,10 +32,7 @@ ensemble main on m[1..3] { group.1 = "1:2:3"  weight.1 = 2 }
   },
 });
 
-function* checkRule(
-  ensemble: Ensemble,
-  { settings, groups, needed, weightOf, isSecret }: QuorumRule,
-): Iterable<Finding> {
+function* checkRule(ensemble: Ensemble, { settings, groups, needed, weightOf }: QuorumRule): Iterable<Finding> {
   const isWeight = ({ option }: Setting): boolean => needed.some((id) => option.name === `weight.${id}`);
   const span = settingSpan(settings.find(isWeight) ?? settings[0], ensemble);
   const title = roleTitle(ensemble);
@@ -45,10 +42,7 @@ function* checkRule(
   );
   const essential = votersOf(ensemble).filter(({ id }) => needed.includes(String(id)));
   const names = essential.map(nameOf);
-  if (names.length > 0 && isSecret) {
-    const message = `${title} loses its majority if one particular server fails`;
-    yield { span, message, label: "a single point of failure", help };
-  } else if (names.length > 0) {
+  if (names.length > 0) {
     yield {
       span,
       nodes: essential.flatMap(({ member }) => member?.node.name ?? []),
@@ -73,7 +67,7 @@ function* checkRule(
     if (count % 2 === 1 || even === undefined) return;
     yield {
       span,
-      message: `${title} has an even number of voters, and ${isSecret ? "a group" : `the group ${even.join(":")}`} has an even number of votes`,
+      message: `${title} has an even number of voters, and the group ${even.join(":")} has an even number of votes`,
       label: "a network partition can leave both sides without a quorum",
       help: "give each group an odd number of votes",
     };

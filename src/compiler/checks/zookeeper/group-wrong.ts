@@ -1,25 +1,27 @@
-// group-wrong: in an ensemble with groups, a voter that is not in exactly one group, or a group with a non-voter.
+// group-wrong: in an ensemble with groups, a voter that is not in exactly one group, a group with a non-voter, or no quorum.
 import { describedAs, removal, assignment, type Advice } from "../../diagnostics/advice.ts";
 import { type Ensemble, type Member, type Setting, settingsOf } from "../../model/cluster.ts";
 import { existingFilesAt } from "../../diagnostics/spell.ts";
 import { hasTrait } from "../../model/abilities.ts";
 import { isIneffective, keysSetIn } from "../../model/option-relations.ts";
 import { roleTitle } from "../../model/role-title.ts";
-import { ifKnown } from "../../../support/secret.ts";
 import { declareEnsembleCheck, type Finding } from "../check.ts";
 import { selectorSpan, settingSpan } from "../../model/spans.ts";
 import { distinctMembers } from "../../model/member-settings.ts";
 import { isGroupOption, nameOf, votersOf } from "../../model/voters.ts";
-import { readGroupOption } from "./quorum-rules.ts";
+import { isQuorum, weightedQuorum } from "../../model/quorum.ts";
+import { quorumRulesOf } from "./quorum-rules.ts";
 
 export default declareEnsembleCheck({
   code: "group-wrong",
   severity: "error",
   existingFiles: { about: "daemon" },
-  title: "server not in exactly one group",
+  title: "groups that don't match the voters",
   why: `If an ensemble has groups (\`group.1 = "1:2:3"\`), each voter must be in exactly one group, and groups can contain only the IDs of voters. Otherwise ZooKeeper does not start.
 
-This usually happens when an ensemble grows: mesosc adds the new server to the server list, but you have to assign it to a group. If a group is a secret, this is only a warning, which doesn't show the IDs.`,
+This usually happens when an ensemble grows: mesosc adds the new server to the server list, but you have to assign it to a group.
+
+The voters must also have enough weight to form a quorum. If every weight is 0, the servers start, but never elect a leader.`,
   bad: `
 ensemble main on m[1..3] { group.1 = "1:2" }
                  ^^^^^^^ m3 has ID 3`,
@@ -30,29 +32,40 @@ ensemble main on m[1..3] { group.1 = "1:2" }
       "oraclePath",
     ])) {
       const groups = findGroups(member);
-      if (groups.length === 0) continue;
+      // `group-secret` reports a secret, whose IDs no message may show.
+      if (groups.length === 0 || groups.some(({ secret }) => secret !== undefined)) continue;
       if (countsGroupMembers(ensemble, member) && ensemble.servers.length < 2) continue;
-      const findings =
-        ifKnown(() => [
-          ...checkEachVoterHasOneGroup(ensemble, groups),
-          ...checkGroupsHaveOnlyVoters(ensemble, groups, member),
-        ]) ?? [];
-      const secretGroup = groups.find(({ secret }) => secret !== undefined);
-      if (secretGroup === undefined) yield* findings;
-      else if (findings.length > 0) yield describeWithoutIds(ensemble, secretGroup);
+      const findings = [
+        ...checkEachVoterHasOneGroup(ensemble, groups),
+        ...checkGroupsHaveOnlyVoters(ensemble, groups, member),
+      ];
+      const hasError = findings.some(({ severity }) => severity === undefined);
+      yield* hasError ? findings : [...findings, ...checkQuorumIsPossible(ensemble, member)];
     }
   },
 });
 
-/** The usual findings would show which IDs the secret contains. */
-function describeWithoutIds(ensemble: Ensemble, secretGroup: Setting): Finding {
-  return {
-    span: settingSpan(secretGroup, ensemble),
-    severity: "warning",
-    message: `the groups of ${roleTitle(ensemble)} don't match its voters`,
-    label: "the IDs are a secret, and aren't shown",
-    help: "put the ID of each voter in exactly one group, and remove all other IDs",
-  };
+/** Even all voters are no quorum if every weight is 0, or if servers that don't vote have too much of the weight. */
+function* checkQuorumIsPossible(ensemble: Ensemble, member: Member): Iterable<Finding> {
+  // A standalone server holds no election.
+  if (ensemble.servers.length < 2) return;
+  for (const { settings } of quorumRulesOf({ ...ensemble, members: [member] })) {
+    const quorum = weightedQuorum(settings.map(({ option, text }) => [option.name, text])) ?? [];
+    if (
+      isQuorum(
+        quorum,
+        votersOf(ensemble).map(({ id }) => String(id)),
+      )
+    )
+      continue;
+    const weights = settings.filter(({ option }) => option.name.startsWith("weight."));
+    yield {
+      span: settingSpan(weights[0], ensemble),
+      message: `${roleTitle(ensemble)} can never have a quorum, because ${quorum.length === 0 ? "every weight is 0" : "its voters have too little of the weight"}`,
+      label: "no leader can be elected",
+      help: "give the voters more than half of the weight in more than half of the groups",
+    };
+  }
 }
 
 function findGroups(member: Member): readonly Setting[] {
@@ -126,7 +139,7 @@ function* checkGroupsHaveOnlyVoters(ensemble: Ensemble, groups: readonly Setting
 }
 
 function parseIds(group: Setting): readonly string[] {
-  return readGroupOption(group).split(":");
+  return group.text.split(":");
 }
 
 function isFromExistingFiles(ensemble: Ensemble): boolean {

@@ -1,6 +1,5 @@
 // Determines how the servers of an ensemble count votes: by a plain majority, or by groups and weights.
 import { firstOfEach, without } from "../../../support/group-by.ts";
-import { ifKnown, reveal } from "../../../support/secret.ts";
 import { settingsOf, type Ensemble, type EnsembleServer, type Member, type Setting } from "../../model/cluster.ts";
 import { isIneffective } from "../../model/option-relations.ts";
 import { isQuorum, readGroups, weightedQuorum, type Groups, type Quorum } from "../../model/quorum.ts";
@@ -12,30 +11,23 @@ export interface QuorumRule extends Groups {
   readonly needed: readonly string[];
   readonly member: Member;
   readonly settings: readonly Setting[];
-  /** Whether a group is a secret, so that no message may show its IDs. */
-  readonly isSecret: boolean;
 }
 
-/** The value of a group or a weight, even if it is a secret. Throws `TextUnknown` if that secret is missing. */
-export function readGroupOption({ secret, text }: Setting): string {
-  return secret === undefined ? text : reveal(secret).trim();
-}
-
-/** One rule for each distinct configuration of the servers. Omits those with a group or weight that is invalid or unknown. */
+/** One rule for each distinct configuration of the servers. Omits those with a group or weight that is invalid or a secret. */
 export function quorumRulesOf({ members }: Ensemble): readonly QuorumRule[] {
   const known = members.flatMap((member) => {
     const settings = settingsOf(member).filter(
       (each) => isGroupOption(each.option.name) && !isIneffective(each, member),
     );
-    const options = ifKnown(() => settings.map((each) => [each.option.name, readGroupOption(each)] as const));
-    const isUnknown = options === undefined || [...member.invalidOptions].some(isGroupOption);
+    const options = settings.map(({ option, text }) => [option.name, text] as const);
+    const isUnknown =
+      settings.some(({ secret }) => secret !== undefined) || [...member.invalidOptions].some(isGroupOption);
     return isUnknown ? [] : { member, settings, options };
   });
   const distinct = firstOfEach(known, ({ options }) => options.join(" "));
   return distinct.map(({ member, settings, options }) => ({
     member,
     settings,
-    isSecret: settings.some(({ secret }) => secret !== undefined),
     ...readGroups(options),
     needed: listNeeded(weightedQuorum(options) ?? []),
   }));

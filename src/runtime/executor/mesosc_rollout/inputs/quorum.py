@@ -21,6 +21,8 @@ class Quorum:
     groups: Sequence[Mapping[str, int]]
     """The weight of each voter, by group. A plain majority is one group in which every voter has the weight 1."""
     is_weighted: bool
+    is_known: bool = True
+    """If the groups are unknown, only all voters together are certain to be a quorum."""
 
     @staticmethod
     def of(voters: Iterable[str], weights: Sequence[Mapping[str, int]] = ()) -> Quorum:
@@ -30,8 +32,11 @@ class Quorum:
     def in_options(voters: Iterable[str], options: Mapping[str, object]) -> Quorum:
         """The quorum of a server with `group.1=1:2:3` and `weight.1=2`. Its voters are named `server.1` and so on.
 
-        ZooKeeper ignores weights without groups, and a group without any weight. A secret isn't a string, and is left out.
+        ZooKeeper ignores weights without groups, and a group without any weight. A record may have a secret
+        instead of a group or a weight. That isn't a string, and makes the quorum unknown.
         """
+        if any(name.startswith(("group.", "weight.")) and isinstance(each, dict) for name, each in options.items()):
+            return Quorum([dict.fromkeys(voters, 1)], is_weighted=True, is_known=False)
 
         def weight_of(server_id: str) -> int:
             weight = str(options.get(f"weight.{server_id}"))
@@ -43,6 +48,8 @@ class Quorum:
 
     def is_met_by(self, voters: Iterable[str]) -> bool:
         present = set(voters)
+        if not self.is_known:
+            return all(present.issuperset(group) for group in self.groups)
 
         def agrees(group: Mapping[str, int]) -> bool:
             return sum(group.get(voter, 0) for voter in present) >= majority(sum(group.values()))

@@ -56,20 +56,35 @@ test("a zoo.cfg has the same rules", async () => {
 });
 
 test.each([
-  [4, "", "1:2:3:4", ["ensemble-even"]],
-  [3, "", "1:2:3", []],
-  [4, "weight.4 = 0", "1:2:3:4", []],
-  [3, "weight.1 = 2", "1:2:3", ["ensemble-groups"]],
-  [4, 'group.2 = "2"  group.3 = "3"', "1:4", ["ensemble-groups"]],
-  [3, "", "1:2:77", ["group-wrong"]],
-])("%i servers with %j and the secret group %s get the warnings %j", (count, settings, G, codes) => {
-  const source = `cluster c\nnode z[1..${count}] at 10.0.0.[1..${count}]
-ensemble main on z* { group.1 = secret("env:G")  ${settings} }\n`;
-  const problems = diagnosticsOf(source, { environment: { G } }).map(inWords);
-  expect(problems.map(({ severity, code }) => `${severity} ${code}`)).toEqual(codes.map((code) => `warning ${code}`));
-  expect(problems.map(({ message, label, help }) => [message, label, help]).join()).not.toMatch(/\d:\d|77/);
-  const unknown = diagnosticsOf(source, { withoutSecrets: true }).map(({ code }) => code.code);
-  expect(unknown.filter((code) => /^(?:ensemble|group)-/.test(code))).toEqual([]);
+  [4, 'group.1 = secret("env:G")', "1:2:3:4"],
+  [3, 'group.1 = secret("env:G")', "1:2:77"],
+  [3, 'on z2 { group.1 = secret("env:G") }', "1:2:77"],
+])("%i servers with %s are rejected, and the secret isn't shown", (count, settings, G) => {
+  const source = `cluster c\nnode z[1..${count}] at 10.0.0.[1..${count}]\nensemble main on z* { ${settings} }\n`;
+  for (const given of [{ environment: { G } }, { withoutSecrets: true }]) {
+    const problems = diagnosticsOf(source, given).map(inWords);
+    expect(problems.map(({ code }) => code).filter((code) => /^(?:ensemble|group)-/.test(code))).toEqual([
+      "group-secret",
+    ]);
+    expect(problems.map(({ message, label, help }) => [message, label, help]).join()).not.toMatch(/\d:\d|77/);
+  }
+});
+
+test("a weight can't be a secret either", () => {
+  const source =
+    'cluster c\nnode z[1..3] at 10.0.0.[1..3]\nensemble main on z* { group.1 = "1:2:3"  weight.1 = secret("env:W") }';
+  expect(diagnosticsOf(source, { environment: { W: "1" } }).map(({ code }) => code.code)).toEqual(["wrong-type"]);
+});
+
+test.each([
+  ['group.1 = "1:2:3"  weight.1 = 0  weight.2 = 0  weight.3 = 0', "every weight is 0"],
+  ['observers = z4  group.1 = "1:2:3:4"  weight.4 = 3', "its voters have too little of the weight"],
+])("%s can never have a quorum", (settings, reason) => {
+  const source = `cluster c\nnode z[1..4] at 10.0.0.[1..4]\nensemble main on z[1..3] { ${settings} }\n`;
+  const errors = diagnosticsOf(source)
+    .map(inWords)
+    .filter(({ severity }) => severity === "error");
+  expect(errors.map(({ message }) => message)).toEqual([`ensemble main can never have a quorum, because ${reason}`]);
 });
 
 test("the suggested voter doesn't get an ID from a gap, which may be a retired server's", () => {
