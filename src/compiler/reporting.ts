@@ -84,7 +84,7 @@ function applyComments(raw: RawDiagnostics, files: readonly FileSyntax[], linked
 /** The codes that this analysis can't report, so an `allow` comment for one of them isn't unused. */
 function skippedCodes({ previous, host }: Options): ReadonlySet<string> {
   return new Set([
-    ...(previous === undefined ? comparingCodes : firstCompileCodes),
+    ...(previous === undefined ? comparingCodes : []),
     ...(host.pem === undefined ? certificateCodes : []),
     ...liveCodes,
     comparisonSkipped.code,
@@ -95,9 +95,6 @@ function skippedCodes({ previous, host }: Options): ReadonlySet<string> {
 
 /** Codes that compare with the deployed state, so they can't occur in a first compile. */
 const comparingCodes = checks.flatMap(({ code, comparesCompiles }) => (comparesCompiles === true ? [code] : []));
-
-/** Codes that a comparison with the deployed state replaces. */
-const firstCompileCodes = checks.flatMap(({ code, isForFirstCompile }) => (isForFirstCompile === true ? [code] : []));
 
 /** Whether the diagnostic comes from a comparison with the earlier state. */
 export function comparesStates({ code }: { readonly code: Pick<Code, "code"> }): boolean {

@@ -11,7 +11,7 @@ import {
   assertSucceeded,
   untilServing,
 } from "./harness/assertions.ts";
-import { addresses, clusterFile, nodeRange } from "./harness/cluster-files.ts";
+import { addresses, clusterFile, nodeRange, positionalIds } from "./harness/cluster-files.ts";
 import { mesoscBuild } from "./harness/checkout.ts";
 import { assertInSync } from "./harness/collector.ts";
 import { applyWithoutDowntime, playbook } from "./harness/driver.ts";
@@ -64,7 +64,7 @@ for (const [name, mode, keepsName] of [
     const hosts = run.servers.with(modes.indexOf(mode), z4);
     const names = (keepsName ? run.servers : hosts).map((host) => host.name);
     const nodes = hosts.map(({ address }, index) => `node ${String(names[index])} at ${address}`).join("\n");
-    const file = clusterFile({ nodes, voters: names.join(", ") });
+    const file = clusterFile({ nodes, voters: names.join(", "), settings: positionalIds(names) });
     run.workload.count(z4);
     assertSucceeded(await run.checkout.rollOut(file, "", { driver: applyWithoutDowntime }));
     run.verified.push(z4);
@@ -138,7 +138,10 @@ scenario(
 
 scenario("a dead voter is replaced under the same ID", { hosts: 4 }, async (run) => {
   const { z1, z2, z3, z4 } = run.hosts;
-  const [replaced, down] = [clusterFile({ nodes: nodeRange("1,2,4") }), `--set down=${addresses.z3}`];
+  const [replaced, down] = [
+    clusterFile({ nodes: nodeRange("1,2,4"), settings: "ids = { z4: 3 }" }),
+    `--set down=${addresses.z3}`,
+  ];
   await z3.cut();
   assertFailed(await run.checkout.rollOut(replaced, down, { driver: applyWithoutDowntime }));
   await assertFinishes(run, replaced, down, [z1, z2, z4]);

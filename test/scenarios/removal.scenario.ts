@@ -12,8 +12,8 @@ import { openBlankCluster } from "./mesos/cluster.ts";
 import { daemonVersions } from "./mesos/cluster-files.ts";
 import { mesosScenario } from "./mesos/scenario.ts";
 
-function declared(range: string, name = "main"): string {
-  const file = clusterFile({ nodes: nodeRange(range), settings: 'backup { to = "/backup"  every = 7d }' });
+function declared(range: string, name = "main", ids = ""): string {
+  const file = clusterFile({ nodes: nodeRange(range), settings: `backup { to = "/backup"  every = 7d }  ${ids}` });
   const restricted = file.replace("debian12", "debian12  firewall = nftables");
   return `${restricted}client app at ${controllerAddress} { zk = main/app }\n`.replaceAll("main", name);
 }
@@ -106,7 +106,7 @@ scenario("a removed ensemble is restored from the backup of any one server", { b
 });
 
 scenario("an ensemble is renamed and moved, and that is reverted", { hosts: 6, baseline }, async (run) => {
-  await abandon(run, declared("4..6", "other"), run.servers);
+  await abandon(run, declared("4..6", "other", "ids = { z4: 1, z5: 2, z6: 3 }"), run.servers);
   // This run pauses for the client before it stops `other`, so it needs no name.
   await assertFinishes(run, baseline);
   await assertReturned(run);

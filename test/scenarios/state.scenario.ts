@@ -2,7 +2,7 @@
 import { assert } from "vitest";
 import { assertFailed, assertFinishes, assertNoOutage, assertSucceeded } from "./harness/assertions.ts";
 import { assertUntouched, untilServing } from "./harness/assertions.ts";
-import { clusterFile, nodeRange } from "./harness/cluster-files.ts";
+import { clusterFile, nodeRange, positionalIds } from "./harness/cluster-files.ts";
 import { driver, playbook } from "./harness/driver.ts";
 import { isListening, pids, shell, writeOnHost } from "./harness/hosts.ts";
 import { scenario, type Setup } from "./harness/scenario.ts";
@@ -13,7 +13,7 @@ for (const [name, firstArgs] of [
 ] as const) {
   scenario(name, { hosts: 6 }, async (run) => {
     const { z4, z5, z6 } = run.hosts;
-    const replaced = clusterFile({ nodes: nodeRange("4..6") });
+    const replaced = clusterFile({ nodes: nodeRange("4..6"), settings: positionalIds(["z4", "z5", "z6"]) });
     const before = await pids(run.servers);
     await run.checkout.rollOut(replaced, firstArgs);
     const state = run.checkout.read("out.deployed");

@@ -104,9 +104,9 @@ const withoutMasters: readonly Event[] = [
 ];
 const lastArchives = ["z1", "z2", "z3"].map((host) => `${host} zookeeper manual`);
 const bothArchives = lastArchives.flatMap((each) => [each, each]);
-const onOneFormerHost: Event = { source: cluster("", "c", "z[1,4,5] at 10.0.0.[1,4,5]") };
+const onOneFormerHost: Event = { source: cluster("ids = { z4: 2, z5: 3 }", "c", "z[1,4,5] at 10.0.0.[1,4,5]") };
 const changed = cluster("maxClientCnxns = 99");
-const replaced: Event = { source: cluster("", "c", "z[1,2,4] at 10.0.0.[1,2,4]") };
+const replaced: Event = { source: cluster("ids = { z4: 3 }", "c", "z[1,2,4] at 10.0.0.[1,2,4]") };
 const withNewId: Event = { source: cluster("ids = { z4: 4 }", "c", "z[1,2,4] at 10.0.0.[1,2,4]") };
 /** z3 is removed, and z4 has not started. */
 const halfReplaced: Event = { ...replaced, killed: "before the start of zookeeper on z4" };
@@ -244,7 +244,11 @@ const solrReplaced = withSolr(replaced.source ?? "");
 const scraped = (numbers: string, more = ""): Event => ({
   source: `${cluster(`packaging = tarball  version = 3.9.7  metrics = true ${more}`, "c", `z[${numbers}] at 10.0.0.[${numbers}]`)}client prometheus\n`,
 });
-const resumedWithScraper = [scraped("1..3"), { ...halfReplaced, ...scraped("1,2,4") }, scraped("1,2,4")];
+const resumedWithScraper = [
+  scraped("1..3"),
+  { ...halfReplaced, ...scraped("1,2,4", "ids = { z4: 3 }") },
+  scraped("1,2,4", "ids = { z4: 3 }"),
+];
 const addedPassword = [withSolr(cluster()), withSolr(withPassword("one"))];
 const tlsPort = `secureClientPort = 2281  serverCnxnFactory = org.apache.zookeeper.server.NettyServerCnxnFactory
 ssl.keyStore.location = "/etc/key.pem"  ssl.trustStore.location = "/etc/ca.pem"`;
@@ -450,7 +454,7 @@ const cases: Readonly<Record<string, Case>> = {
     matching(/has finished[^]*unfinished run also affect clients/),
   ],
   "the next rollout doesn't": [
-    [...resumedWithScraper, scraped("1,2,4", "maxClientCnxns = 99")],
+    [...resumedWithScraper, scraped("1,2,4", "ids = { z4: 3 }  maxClientCnxns = 99")],
     matching(/has finished(?![^]*unfinished run)/),
   ],
   "the health before a replacement counts the old server, and not the new one": [
@@ -556,7 +560,7 @@ const cases: Readonly<Record<string, Case>> = {
   "one host belongs to another cluster with the same name": [
     [
       { source: cluster("", "c", "z1 at 10.0.0.1") },
-      { by: "bob", source: cluster("", "c", "z[2..4] at 10.0.0.[2..4]") },
+      { by: "bob", source: cluster("ids = { z2: 1, z3: 2, z4: 3 }", "c", "z[2..4] at 10.0.0.[2..4]") },
       { by: "carol", source: cluster() },
     ],
     refused("zookeeper on z1 belongs to another cluster c"),
@@ -1264,7 +1268,10 @@ const cases: Readonly<Record<string, Case>> = {
   ],
   "so does removing it without a state file": [[deployed, { ...withoutEnsemble, by: "bob" }], refused("confirm=main")],
   "so does moving it to new hosts under a new name": [
-    [deployed, { source: cluster("", "c", "z[4..6] at 10.0.0.[4..6]").replace("main", "other") }],
+    [
+      deployed,
+      { source: cluster("ids = { z4: 1, z5: 2, z6: 3 }", "c", "z[4..6] at 10.0.0.[4..6]").replace("main", "other") },
+    ],
     refused("The data of main on 10.0.0.1, 10.0.0.2 and 10.0.0.3 is abandoned"),
   ],
   "so does replacing all its unreachable servers": [
@@ -1307,7 +1314,7 @@ const cases: Readonly<Record<string, Case>> = {
     { consents: [], ...saying("starts with the data that is on z3, z1 and z2") },
   ],
   "a new server joins after the returning ones": [
-    [deployed, abandoned, { source: cluster("", "c", "z[1,2,4] at 10.0.0.[1,2,4]") }],
+    [deployed, abandoned, { source: cluster("ids = { z4: 3 }", "c", "z[1,2,4] at 10.0.0.[1,2,4]") }],
     { status: 0, ...saying("Started zookeeper on z4.") },
   ],
   "a minority with the data doesn't start": [[deployed, abandoned, onOneFormerHost], refused("run `mesosc restore`")],

@@ -57,8 +57,6 @@ interface Rule extends Omit<Code, "message" | "label" | "help"> {
 }
 
 export interface Check extends Rule, Omit<Code<Finding>, "existingFiles"> {
-  /** Only runs if there is no previous compile. */
-  readonly isForFirstCompile?: true;
   /** Only runs where certificates can be read. */
   readonly readsCertificates?: true;
   /** `previous` is the deployed state, if it is known. */
@@ -71,7 +69,7 @@ export interface Check extends Rule, Omit<Code<Finding>, "existingFiles"> {
  */
 type Find<Of extends readonly unknown[]> = (...of: Of) => Iterable<Finding | Diagnostic>;
 
-export function declareCheck({ run, ...rule }: Rule & { readonly run: Find<[Cluster]> }): Check {
+export function declareCheck({ run, ...rule }: Rule & { readonly run: Find<[Cluster, ClusterRecord?]> }): Check {
   return makeCheck(rule, run);
 }
 
@@ -99,17 +97,6 @@ export function declareChangeCheck({
   return makeCheck({ ...rule, existingFiles: false, comparesCompiles: true }, (cluster, previous) =>
     previous === undefined ? [] : compare(cluster, withCurrentRoles(cluster, previous)),
   );
-}
-
-/** Declares a check that looks for signs of an unsafe change if there is no earlier state to compare with. */
-export function declareFirstCompileCheck({
-  run,
-  ...rule
-}: Omit<Rule, "existingFiles"> & { readonly run: Find<[Cluster]> }): Check {
-  const check = makeCheck({ ...rule, existingFiles: false }, (cluster, previous) =>
-    previous === undefined ? run(cluster) : [],
-  );
-  return { ...check, isForFirstCompile: true };
 }
 
 /** Declares a check that inspects the certificates and keys of one role at a time. */

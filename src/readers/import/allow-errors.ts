@@ -3,7 +3,7 @@
 import type { Analysis } from "../../compiler/analysis.ts";
 import { findSourcePasswords } from "../../compiler/diagnostics/source-passwords.ts";
 import { applyFix } from "../../compiler/diagnostics/fixes.ts";
-import type { Diagnostic, Edit } from "../../compiler/diagnostics/code.ts";
+import type { Diagnostic, Edit, Fix } from "../../compiler/diagnostics/code.ts";
 import { format } from "../../formatter/format.ts";
 import { syntaxAt } from "../../compiler/syntax/walk.ts";
 import { spanText, type Span } from "../../compiler/text/source.ts";
@@ -42,7 +42,7 @@ export function allowErrors(unformatted: string, analyze: (text: string) => Anal
     const errors = analysis.diagnostics.filter(({ code }) => code.severity === "error");
     const invalidSpans = findInvalidSettings(errors, analysis);
     // Invalid settings go first, because removing them can change the other errors.
-    const edits = invalidSpans.length > 0 ? invalidSpans.map(commentOut) : createAllowComments(errors);
+    const edits = invalidSpans.length > 0 ? invalidSpans.map(commentOut) : acceptErrors(errors);
     if (edits.length === 0) break;
     // Several nodes can have the same setting, which needs only one question.
     invalidSettings.push(...new Set(invalidSpans.map(readSetting)));
@@ -74,8 +74,11 @@ function commentOut(span: Span): Edit {
   return { span, text: `\n# TODO: replace this invalid setting; run \`mesosc check\` for details\n${comment}\n` };
 }
 
-function createAllowComments(errors: readonly Diagnostic[]): readonly Edit[] {
-  const edits = errors.flatMap((error) => allowFix(error, "imported from the existing cluster")?.edits ?? []);
+function acceptErrors(errors: readonly Diagnostic[]): readonly Edit[] {
+  // An assumption matches the hosts, or else the import would have written a setting. Its fix states it.
+  const fixFor = (error: Diagnostic): Fix | undefined =>
+    (error.code.isAssumption === true ? error.fix : undefined) ?? allowFix(error, "imported from the existing cluster");
+  const edits = errors.flatMap((error) => fixFor(error)?.edits ?? []);
   // A line can have the same error twice.
   return firstOfEach(edits, ({ span, text }) => `${span.start} ${text}`);
 }

@@ -24,16 +24,20 @@ import { Random } from "./random.ts";
 import { readServices } from "./read.ts";
 
 /**
- * Spare nodes, literal values that a base passes on, and M3s without Docker are reported. Without these codes, more clusters reach
+ * Spare nodes, literal values that a base passes on, M3s without Docker, and gaps in the servers' names are reported. Without these codes, more clusters reach
  * the assertions.
  */
 const settings: Settings = {
   ...noSettings,
   severities: new Map(
-    [...offByDefault, "unused-declaration", "value-inherited", "cluster-overlap", "requirement-unmet"].map((code) => [
-      code,
-      "off",
-    ]),
+    [
+      ...offByDefault,
+      "unused-declaration",
+      "value-inherited",
+      "cluster-overlap",
+      "requirement-unmet",
+      "myid-positional",
+    ].map((code) => [code, "off"]),
   ),
 };
 

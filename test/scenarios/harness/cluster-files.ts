@@ -26,6 +26,11 @@ export function nodeRange(range: string): string {
   return `node z[${range}] at ${network}.[${range}]`;
 }
 
+/** States the IDs that these servers get from their positions, which is required if their numbers have a gap. */
+export function positionalIds(names: readonly string[]): string {
+  return `ids = { ${names.map((name, index) => `${name}: ${index + 1}`).join(", ")} }`;
+}
+
 export const nodesByName = [1, 2, 3].map((id) => `node z${id} at "z${id}.lab.test"`).join("\n");
 
 /** By default, three servers. */

@@ -6,7 +6,7 @@ import { scaledSeconds } from "../../helpers/timeouts.ts";
 import type { Node } from "../../e2e/boot/node.ts";
 import { assertSucceeded, assertUntouched, isServing } from "./assertions.ts";
 import type { Job } from "./checkout.ts";
-import { clusterFile, nodeRange } from "./cluster-files.ts";
+import { clusterFile, nodeRange, positionalIds } from "./cluster-files.ts";
 import { driver } from "./driver.ts";
 import type { Environment } from "./environment.ts";
 import { pids, shell, within } from "./hosts.ts";
@@ -30,10 +30,11 @@ const backupDirectory = "/srv/backup";
 /** The cluster file for consecutive hosts. The servers take a snapshot every few seconds. */
 export function withBackups(servers: readonly Node[]): string {
   const ids = servers.map(({ name }) => name.slice(1));
+  const stated = ids[0] === "1" ? "" : positionalIds(servers.map(({ name }) => name));
   const backup = `backup { to = "${backupDirectory}"  every = 24h }`;
   return clusterFile({
     nodes: nodeRange(`${ids[0]}..${ids.at(-1)}`),
-    settings: `snapCount = 100  dataLogDir = "/srv/txlog"  ${backup}`,
+    settings: `${stated}  snapCount = 100  dataLogDir = "/srv/txlog"  ${backup}`,
   });
 }
 

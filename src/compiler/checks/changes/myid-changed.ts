@@ -31,11 +31,7 @@ masters on m*`,
   *compare(cluster, compiled) {
     for (const ensemble of cluster.ensembles) {
       const previous = previousIds(ensemble, cluster, compiled);
-      const changes = ensemble.servers.flatMap(({ id, member }) => {
-        const node = member?.node.name ?? "";
-        const from = previous.get(node);
-        return from === undefined || id === undefined || from === id ? [] : [{ node, from, to: id }];
-      });
+      const changes = changedIds(ensemble, previous);
       if (changes.length === 0) continue;
       const map = keptIds(ensemble, previous);
       const written = blockSetting(ensemble, "ids")?.value?.span;
@@ -53,6 +49,21 @@ masters on m*`,
     }
   },
 });
+
+interface IdChange {
+  readonly node: string;
+  readonly from: number;
+  readonly to: number;
+}
+
+/** `previous` has the earlier IDs by node name. */
+export function changedIds({ servers }: Ensemble, previous: ReadonlyMap<string, number>): readonly IdChange[] {
+  return servers.flatMap(({ id, member }) => {
+    const node = member?.node.name ?? "";
+    const from = previous.get(node);
+    return from === undefined || id === undefined || from === id ? [] : [{ node, from, to: id }];
+  });
+}
 
 /**
  * A value for `ids` in which each member has its previous ID. A new member gets an ID above the highest, because a gap may be

@@ -52,12 +52,12 @@ function isUnstable({ id, idKey, member }: EnsembleServer): boolean {
 }
 
 /** 3 for `zk3` and `zk03.example.com`. NaN if the name has no such number. */
-export function numberIn(name: string): number {
+function numberIn(name: string): number {
   return Number(/(?<!\d)\d+$/.exec(name.split(".", 1)[0] ?? "")?.[0]);
 }
 
 /** The likely IDs of `zk1`, `zk3` and `zk4`, from before `zk2` was removed. Empty unless all are valid and distinct. */
-function numbersInNames(servers: readonly EnsembleServer[]): ReadonlyMap<string, number> {
+export function numbersInNames(servers: readonly EnsembleServer[]): ReadonlyMap<string, number> {
   const ids = new Map(
     servers.map(({ id = 0, idKey, member }): [string, number] => {
       const name = member?.node.name ?? "";

@@ -1,5 +1,6 @@
-// The notice about IDs that differ from the numbers in the names, which stands in for a comparison with the earlier state.
+// The error about IDs by position, if the numbers in the names suggest that a server was removed.
 import { expect, test } from "vitest";
+import { describe } from "../../../../src/compiler/diagnostics/describe.ts";
 import { analysisOf, diagnosticsOf, type Given } from "../../../helpers/analyze.ts";
 
 function clusterOf(names: string, rest = ""): string {
@@ -12,8 +13,10 @@ const fixesOf = (source: string, given?: Given): readonly (string | undefined)[]
 
 test.each([
   ["zk2, zk3, zk4", "{ zk2: 1, zk3: 2, zk4: 3 }"],
-  ["zk1, zk3, zk2", "{ zk1: 1, zk3: 2, zk2: 3 }"],
-  ["zk0, zk1, zk2", "{ zk0: 1, zk1: 2, zk2: 3 }"],
+  ["zk1, zk3, zk4", "{ zk1: 1, zk3: 2, zk4: 3 }"],
+  ["zk0, zk2, zk3", "{ zk0: 1, zk2: 2, zk3: 3 }"],
+  ["n102, n103, n104", "{ n102: 1, n103: 2, n104: 3 }"],
+  ["zk1-dc1, zk3-dc1, zk4-dc1", "{ zk1-dc1: 1, zk3-dc1: 2, zk4-dc1: 3 }"],
   ["zk01, zk02, zk04", "{ zk01: 1, zk02: 2, zk04: 3 }"],
 ])("the fix for %s pins the current IDs", (names, ids) => {
   expect(fixesOf(clusterOf(names))).toEqual([`Add \`ids = ${ids}\``]);
@@ -24,13 +27,43 @@ test.each([
   ["alpha, beta, gamma", ""],
   ["east1, west1, north1", ""],
   ["zk2", ""],
+  ["zk1, zk3, zk2", ""],
+  ["zk0, zk1, zk2", ""],
+  ["node101, node102, node103", ""],
+  ["zk10, zk20, zk30", ""],
+  ["zk11, zk12, zk21", ""],
   ["zk1, zk2, zk4", "{ ids = { zk4: 3 } }"],
-])("%s %s gets no notice", (names, block) => {
+])("%s %s suggests no removal", (names, block) => {
   expect(fixesOf(clusterOf(names, block))).toEqual([]);
 });
 
-test("with an earlier state, there is no notice, and a comment that allows it isn't unused", () => {
-  const source = clusterOf("zk2, zk3, zk4", "# mesosc: allow myid-positional zk1 was never a server");
-  expect(analysisOf(source).allowed).toHaveLength(1);
-  expect(analysisOf(source, { previous: source })).toMatchObject({ diagnostics: [], allowed: [] });
+test.each([
+  "ensemble main on z[1..3]\nensemble other on z[4..6]",
+  "ensemble main on z[1,3,5]\nensemble other on z[2,4,6]",
+  "ensemble main on z[1,2,4] { observers = z3 }",
+])("%j has no gap", (roles) => {
+  expect(fixesOf(`cluster c\nnode z[1..6] at 10.0.0.[1..6]\n${roles}\n`)).toEqual([]);
+});
+
+test("a removed observer is a gap", () => {
+  const source =
+    "cluster c\nnode z[1..3] at 10.0.0.[1..3]\nnode o[2..3] at 10.0.1.[2..3]\nensemble main on z* { observers = o* }";
+  expect(fixesOf(source)).toHaveLength(1);
+});
+
+test("the error is the same with an earlier state, shows both choices, and has no safe fix", () => {
+  const source = clusterOf("zk1, zk3, zk4");
+  for (const given of [{}, { previous: source }]) {
+    const { diagnostics, checked } = analysisOf(source, given);
+    expect(checked).toBeUndefined();
+    expect(diagnostics.map(({ fix }) => fix?.safe)).toEqual([undefined]);
+    expect(diagnostics.map(describe)).toMatchObject([
+      {
+        message: "zk3 would get server ID 2 from its position, but its name suggests that zk2 was removed",
+        help: expect.stringMatching(
+          /position: `ids = { zk1: 1, zk3: 2, zk4: 3 }`\nby name: `ids = { zk1: 1, zk3: 3, zk4: 4 }`/,
+        ) as unknown,
+      },
+    ]);
+  }
 });

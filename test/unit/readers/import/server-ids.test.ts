@@ -60,3 +60,19 @@ test("otherwise the order in zoo.cfg is assumed, and no server is added", async 
   expect(await idsOf({ a: { hosts }, b: { hosts }, c: { hosts } })).toEqual(["1 a,2 b,3 c", "a", "b", "c"]);
   expect(await idsOf({ a: { hosts } })).toEqual(["1 a,2 zk2,3 zk3", "a"]);
 });
+
+test("the file states what can't be assumed: IDs in spite of a gap in the names, and a package of 3.4", async () => {
+  const zooCfg = `dataDir=/var/lib/zookeeper\nclientPort=2181\n${hosts.map((host, index) => `server.${index + 1}=${host}:2888:3888\n`).join("")}`;
+  const sources = ["zk1", "zk3", "zk4"].map((name, index) => ({
+    name,
+    os: "debian11",
+    files: storeOf([
+      { kind: "file", path: "/etc/zookeeper/conf/zoo.cfg", content: zooCfg },
+      { kind: "file", path: "/etc/zookeeper/conf/myid", content: String(index + 1) },
+    ]),
+  }));
+  const { text } = await importCluster(sources, { name: "c", targets });
+  expect(text).toContain("{ zk1: 1, zk3: 2, zk4: 3 }");
+  expect(text).toContain("zookeeper = 3.4.13");
+  expect(text).not.toContain("mesosc: allow");
+});

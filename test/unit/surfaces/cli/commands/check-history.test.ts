@@ -95,6 +95,8 @@ test.each<[string, Damage]>([
 ])("%s is reported, but doesn't fail the check", async (_, damage) => {
   const { run, path } = await renumbered();
   damage(path);
+  // These IDs differ from the compiled ones, which only a comparison could find.
+  writeFileSync(path("c.mesos"), after.replace("zk*", "zk* { ids = { zk2: 1, zk3: 2, zk4: 3 } }"));
   const { exitCode, results } = await run("check", "--strict", "prod/c.mesos");
   expect(results).toContain("information[comparison-skipped]");
   expect(exitCode).toBe(0);
