@@ -261,7 +261,7 @@ This is only a warning if the state file shows that the agent and the framework 
   bad: `
 agents on a[1..2]
 framework marathon on m[1..2] { mesos_user = web }`,
-  good: ["= web", "= root"],
+  good: ["= web", "= nobody"],
   ...fromWords,
 });
 

@@ -20,7 +20,7 @@ cluster c { versions { marathon = 1.11.24 } }
 agents on a[1..2]
 framework marathon on m[1..2] { mesos_user = marathon }
                                              ^^^^^^^^ missing on a1 and a2`,
-  good: ["= marathon", "= root"],
+  good: ["= marathon", "= nobody"],
   *run(cluster) {
     const packaged = new Set(membersOf(cluster.roles).map(packageUser));
     const needed = cluster.agents.flatMap(({ members }) =>
@@ -34,7 +34,7 @@ framework marathon on m[1..2] { mesos_user = marathon }
         nodes,
         message: `${roleTitle(member.role)} runs tasks as ${name}, a user that doesn't exist on ${formatList(nodes)}`,
         label: `missing on ${formatList(nodes)}`,
-        help: "use root, or another user that exists on all agents",
+        help: "use a user that exists on all agents, such as nobody",
       };
     }
   },

@@ -31,7 +31,7 @@ node \${8:a}[\${9:1..3}] at $10
 ensemble main on \${5:m}*
 masters on \${5:m}*
 agents on \${8:a}*
-framework marathon on \${5:m}[1..2]$0`,
+framework marathon on \${5:m}[1..2] { mesos_user = nobody }$0`,
   },
 ];
 

@@ -50,13 +50,16 @@ const steps: Readonly<Record<string, readonly [example: string, write: (writer: 
       await writer.complete("agents", { 0: "a*" });
       writer.moveTo(/$/, "\n");
       await writer.complete("framework", { 0: "m[1..2]" });
+      writer.moveTo(/framework.*/, " {}");
+      writer.moveTo(/framework.*\{/);
+      await writer.complete("mesos_user", { 0: "nobody" });
     },
   ],
 };
 
 test.each(Object.entries(steps))("%s", async (name, [example, write]) => {
   const tokensOf = (text: string): readonly string[] => tokenize(text).tokens.map(({ image }) => image);
-  const writer = createWriter("|", { name: "zk.mesos" });
+  const writer = createWriter("|", { name: "zk.mesos", isStrict: true });
   await write(writer);
   expect(tokensOf(writer.text())).toEqual(tokensOf(example));
   expect(writer.errors()).toEqual([]);

@@ -9,7 +9,8 @@ import { nodeNameFault } from "../../../../compiler/link/names/legal-name.ts";
 import { expandPattern } from "../../../../compiler/link/names/patterns.ts";
 import { classifyAddress } from "../../../../compiler/link/nodes/node-addresses.ts";
 import { supportsFirewall } from "../../../../compiler/checks/network/firewall-advice.ts";
-import { currentVersion } from "../../../../compiler/checks/versions/lifecycle.ts";
+import { currentVersion, mustBeNamed } from "../../../../compiler/checks/versions/lifecycle.ts";
+import { findGaps } from "../../../../compiler/checks/zookeeper/name-gaps.ts";
 import type { ClientFacts, ClientSetting, DaemonTarget } from "../../../../compiler/targets/target.ts";
 import { nameFrom } from "../../../../readers/import/header.ts";
 import { optionIn } from "../../../../compiler/catalog/option.ts";
@@ -69,6 +70,7 @@ export function starterFile(
     nodes: nodeLines(masters, rest),
     version: zooKeeperVersion(),
     masters: selector(masters),
+    ids: serverIds(masters, false),
     hasOneMaster: masters.length === 1,
     mastersLackIp: lackIp(masters),
     agents: selector(agents),
@@ -82,6 +84,13 @@ export function starterFile(
 function clusterName(file: string, fallback = "example"): string {
   const name = file === defaultFile ? "" : nameFrom(file.replace(/\.mesos$/, ""));
   return name === "" ? fallback : name;
+}
+
+/** The entries of `ids`. Empty if the positions will do: they do unless the names have a gap, as in `zk[2..4]`. */
+function serverIds(hosts: readonly Host[], isAlwaysStated: boolean): string {
+  const names = hosts.map(({ name }) => name);
+  if (!isAlwaysStated && findGaps(names).length === 0) return "";
+  return names.map((name, index) => `${name}: ${index + 1}`).join(", ");
 }
 
 /** Always odd, and fault tolerant if there are enough hosts. */
@@ -135,7 +144,7 @@ export function starterEnsemble(
     clients: clientLines(clients, isProduction ? ` at ${admitted}` : ""),
     nodes: nodeLines(hosts),
     servers: selector(hosts),
-    ids: hosts.map(({ name }, index) => `${name}: ${index + 1}`).join(", "),
+    ids: serverIds(hosts, isProduction),
     hasOneServer: count === 1,
     // A client of a custom target may require its own installation.
     version: settings.some(({ option }) => option === "packaging" || option === "version") ? "" : zooKeeperVersion(),
@@ -148,12 +157,14 @@ export function starterEnsemble(
 function describeSystem(os: string) {
   const platform = linkedBuiltinTargets().platforms.get(os);
   const target = ensembleTarget();
+  const packaged = platform?.packages?.[target?.program ?? ""];
   const oldestJava = (target && supportedJava(target, zooKeeperVersion())?.oldest) ?? 0;
   return {
     os,
     hasSystemd: (platform?.defaultInit ?? "systemd") === "systemd",
     hasCgroupsV2: (platform?.cgroups ?? "v2") === "v2",
     hasOldJava: Number(platform?.packages?.["java"] ?? Infinity) < oldestJava,
+    hasPackage: packaged !== undefined && target !== undefined && !mustBeNamed(target, packaged),
     canFirewall: platform === undefined || supportsFirewall(platform),
   };
 }

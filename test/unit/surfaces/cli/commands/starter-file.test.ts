@@ -1,6 +1,9 @@
 import { expect, test } from "vitest";
-import { starterFile } from "../../../../../src/surfaces/cli/commands/init/starter-file.ts";
+import { starterEnsemble, starterFile } from "../../../../../src/surfaces/cli/commands/init/starter-file.ts";
 import { UsageError } from "../../../../../src/compiler/cli-context.ts";
+import { noSettings } from "../../../../../src/compiler/settings/settings.ts";
+import { analysisOf } from "../../../../helpers/analyze.ts";
+import { targets } from "../../../../helpers/init.ts";
 
 const line = (text: string, start: string) => text.split("\n").find((each) => each.startsWith(start));
 
@@ -39,4 +42,19 @@ test.each([["10.0.0.1", "10.0.0.1"], ["10.0.0.[1..", ""], ["what is this"], ["10
 test("a list can have spaces, and a range of addresses with a hyphen is not a host name", () => {
   expect(starterFile(["10.0.0.1, 10.0.0.2"])).toBe(starterFile(["10.0.0.1", "10.0.0.2"]));
   expect(() => starterFile(["10.0.0.11-13"])).toThrow("invalid pattern 10.0.0.11-13");
+});
+
+test.each(
+  [...targets.platforms.keys()].flatMap((os) => [
+    [os, "zk[1..3]"],
+    [os, "host[57..59]"],
+  ]),
+)("on %s with %s, nothing is assumed, also with Marathon, whose tasks don't run as root", (os, nodes) => {
+  const mesos = starterFile([nodes], undefined, os).replace("# framework marathon", "framework marathon");
+  expect(line(mesos, "framework")).toContain("mesos_user = nobody");
+  for (const text of [mesos, starterEnsemble([], [nodes], undefined, os)]) {
+    const { cluster, diagnostics } = analysisOf(text, { settings: noSettings });
+    expect(diagnostics.filter(({ code }) => code.isAssumption === true || code.code === "account-missing")).toEqual([]);
+    expect(cluster?.ensembles[0]?.members[0]?.release).not.toMatch(/^3\.4\./);
+  }
 });
