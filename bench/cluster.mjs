@@ -23,6 +23,7 @@ export function clusterOf(nodes) {
   return `# ${nodes} nodes.
 cluster bench {
   os = debian12
+  versions { mesos = 1.11.0  marathon = 1.11.24 }
 }
 
 node master[1..${masters}] at 10.0.0.[1..${masters}]
@@ -75,7 +76,7 @@ export function agentsWithFirewall(count, distance) {
     { length: count },
     (_, index) => `node a${index + 1} at 10.1.${Math.floor(index / 125)}.${1 + distance * (index % 125)}`,
   );
-  return `cluster bench { os = debian12  firewall = nftables }
+  return `cluster bench { os = debian12  firewall = nftables  versions { mesos = 1.11.0 } }
 node master[1..5] at 10.0.0.[1..5]
 ${agents.join("\n")}
 ensemble main on master*
@@ -112,7 +113,7 @@ agents a${index + 1} on n${index + 1} {
   resources { cpus = ${1 + (index % 32)}  mem = 30GB }
 }`,
   );
-  return `cluster roles { os = debian12 }
+  return `cluster roles { os = debian12  versions { mesos = 1.11.0 } }
 node master[1..5] at 10.0.0.[1..5]
 ensemble main on master[1..5] { tickTime = 2000  initLimit = 10  syncLimit = 5 }
 masters on master[1..5] { work_dir = "/var/lib/mesos" }

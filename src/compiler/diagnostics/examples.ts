@@ -8,12 +8,16 @@ export interface Example {
   readonly whole: ExampleFiles;
 }
 
-export function examplesOf(code: Pick<Code, "bad" | "good" | "complete">): Record<"bad" | "good", Example> {
+export function examplesOf(
+  code: Pick<Code, "bad" | "good" | "complete" | "isAssumption">,
+): Record<"bad" | "good", Example> {
   const { good, complete } = code;
   const bad = typeof code.bad === "string" ? { "cluster.mesos": code.bad } : code.bad;
   const example = (files: ExampleFiles): Example => {
     const lines = eachText(files, (text) => `${text.trim()}\n`);
-    return { lines, whole: complete ? lines : eachText(lines, completeClusterFile) };
+    const whole = complete ? lines : eachText(lines, completeClusterFile);
+    // The examples of a missing statement show all statements themselves.
+    return { lines, whole: code.isAssumption === true && complete ? whole : withStatements(whole) };
   };
   if (typeof good === "string") return { bad: example(bad), good: example({ ...bad, "cluster.mesos": good }) };
   const [from, to] = good;
@@ -50,7 +54,47 @@ function completeClusterFile(lines: string): string {
   const inOrder = Object.entries({ ...defaultDeclarations, node }).map(
     ([keyword, text]) => written.filter((each) => each.startsWith(`${keyword} `)).join("") || text,
   );
-  return [...inOrder, ...written.filter((each) => !((each.split(" ")[0] ?? "") in defaultDeclarations))].join("");
+  const others = written.filter((each) => !((each.split(" ")[0] ?? "") in defaultDeclarations));
+  return [...inOrder, ...others].join("");
+}
+
+/** The version that is added for a program, and the declarations that need it unless they set their own. */
+const defaultVersions: readonly (readonly [program: string, version: string, declaration: RegExp])[] = [
+  ["zookeeper", "3.8.0", /^cluster .*os = centos|^ensemble [^]*packaging += (?:tarball|custom)/],
+  ["zookeeper", "3.4.8", /^cluster .*os = ubuntu16/],
+  ["mesos", "1.11.0", /^(?:masters|agents) /],
+  ["marathon", "1.11.24", /^framework marathon\b/],
+  ["chronos", "3.0.2", /^framework chronos\b/],
+  ["mesos-compose", "1.2.0", /^framework mesos-compose\b/],
+  ["mesos-dns", "0.10.1", /^framework mesos-dns\b/],
+];
+
+/** `before` is a cluster of its own. The other files are one cluster. */
+function withStatements(files: ExampleFiles): ExampleFiles {
+  const { before, ...current } = files;
+  const source = Object.values(current).join("");
+  const stated = eachText(current, (text) => addStatements(text, withoutCarets(source)));
+  return before === undefined ? stated : { before: addStatements(before, before), ...stated };
+}
+
+/** Adds `os` and the versions that `source` lacks to the end of the line `cluster`, where they move nothing above the carets. */
+function addStatements(text: string, source: string): string {
+  const declarations = source.split(/^(?=\w)/m).filter((each) => !/\bversion += \d+\./.test(each));
+  const versions = defaultVersions
+    .filter(([program, , needs]) => !source.includes(` ${program} = `) && declarations.some((each) => needs.test(each)))
+    .map(([program, version]) => `${program} = ${version}`)
+    .join("  ");
+  const hasSection = /\bversions \{/.test(source);
+  const added = [
+    ...(/\bos +=/.test(source) ? [] : ["os = debian12"]),
+    ...(versions === "" || hasSection ? [] : [`versions { ${versions} }`]),
+  ].join("  ");
+  const withVersions = versions === "" ? text : text.replace(/(\bversions \{[^}\n]*) \}/, `$1  ${versions} }`);
+  if (added === "") return withVersions;
+  return withVersions.replace(/^cluster .*/m, (line) => {
+    if (!line.includes("{")) return `${line} { ${added} }`;
+    return line.endsWith("{") ? `${line}\n  ${added}` : line.replace(/ \}(?=[^}]*$)/, `  ${added} }`);
+  });
 }
 
 /** The files of an example, each formatted by `block`. A single file has no name. */
