@@ -340,7 +340,7 @@ service:
     type: duration
     unit: s
     typical: 20
-    summary: The delay before a restart, in whole seconds. For Marathon, which exits on purpose, the default is 1s.
+    summary: The delay before a restart, in whole seconds. For the built-in frameworks, the default is 5s.
     default:
       - { value: 20s }
   - name: open_files

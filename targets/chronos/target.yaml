@@ -141,6 +141,7 @@ rollout:
   restart: leader-last
   until: it responds to /ping
   stableSeconds: 5
+  restartDelay: 5
   downtime:
     restartSeconds: 30
     limits:

@@ -154,7 +154,6 @@ derived:
   systemd_enable_support: has-cgroups-v1
   executor_environment_variables: { from: tls-variables, since: 1.0.0 }
   work_dir: { value: "/var/lib/mesos{instance}" }
-  log_dir: { value: "/var/log/mesos{instance}" }
   runtime_dir: { value: "/var/run/mesos{instance}", for: further-instances, with: http_executor_domain_sockets }
   cgroups_root: { value: "mesos{instance}", for: further-instances }
   docker_kill_orphans: { value: false, since: 1.0.0, for: further-instances }
@@ -162,6 +161,9 @@ derived:
   docker_store_dir: { value: "/tmp/mesos{instance}/store/docker", for: further-instances }
   appc_store_dir: { value: "/tmp/mesos{instance}/store/appc", for: further-instances }
   docker_volume_checkpoint_dir: { value: "/var/run/mesos{instance}/isolators/docker/volume", for: further-instances }
+
+# The packages log to the second one by default.
+logDirectories: [log_dir, "/var/log/mesos{instance}"]
 
 leaks:
   - since: 0.23.0

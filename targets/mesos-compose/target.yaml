@@ -69,6 +69,8 @@ contracts:
     role: { option: FRAMEWORK_ROLE }
     user: FRAMEWORK_USER
 
+rollout: { restart: leader-last, until: it serves again, added: last, removed: last, restartDelay: 5 }
+
 packagings:
   binary:
     - sources:

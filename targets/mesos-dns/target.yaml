@@ -135,6 +135,8 @@ contracts:
     checkedIf:
       - { option: authenticate_http_readonly, is: "true" }
 
+rollout: { restart: leader-last, until: it serves again, added: last, removed: last, restartDelay: 5 }
+
 packagings:
   aventer:
     - sources:

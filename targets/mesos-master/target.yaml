@@ -151,7 +151,9 @@ derived:
   hostname: { from: node-address, unless: [hostname_lookup] }
   webui_dir: { value: /usr/share/mesos/webui, since: 1.11.0-0.4.0, until: 1.11.0-0.7.0 }
   work_dir: { value: /var/lib/mesos }
-  log_dir: { value: /var/log/mesos }
+
+# The packages log to the second one by default.
+logDirectories: [log_dir, /var/log/mesos]
 
 leaks:
   - since: 0.23.0

@@ -1,7 +1,6 @@
 # yaml-language-server: $schema=../schemas/yaml/init.json
 definitions:
   - &library { path: /etc/mesosc/lib/sysv.sh, template: library.hbs, shared: true }
-  - &logrotate-file { path: "/etc/logrotate.d/mesosc-{service}", template: logrotate.hbs }
   - &upstart-override { path: "/etc/init/{service}.override", template: upstart-manual.hbs, when: upstart }
   - &disabled-upstart-job { path: "/etc/init/{service}.conf", template: upstart-off.hbs, when: upstart }
 
@@ -11,6 +10,7 @@ start: service {service} restart
 
 flavours:
   debian:
+    logLibrary: true
     enable: update-rc.d {service} defaults
     files:
       - path: "/etc/init.d/{service}"
@@ -25,7 +25,6 @@ flavours:
       - { path: "/etc/rc0.d/K1{stopOrder}{service}", link: "../init.d/{service}" }
       - { path: "/etc/rc1.d/K1{stopOrder}{service}", link: "../init.d/{service}" }
       - { path: "/etc/rc6.d/K1{stopOrder}{service}", link: "../init.d/{service}" }
-      - *logrotate-file
       - *upstart-override
       - { path: "/etc/systemd/system/{service}.service", template: systemd-unit.hbs, when: systemd }
       - path: /etc/systemd/system/multi-user.target.wants/{service}.service
@@ -44,6 +43,7 @@ flavours:
           - /lib/systemd/system/{service}.service.d/*.conf
         line: ^ *(Type|ExecStart|ExecStop|Environment|EnvironmentFile|User|Group) *=
   redhat:
+    logLibrary: true
     files:
       - path: "/etc/rc.d/init.d/{service}"
         template: script.hbs
@@ -57,7 +57,6 @@ flavours:
       - { path: "/etc/rc.d/rc0.d/K1{stopOrder}{service}", link: "../init.d/{service}" }
       - { path: "/etc/rc.d/rc1.d/K1{stopOrder}{service}", link: "../init.d/{service}" }
       - { path: "/etc/rc.d/rc6.d/K1{stopOrder}{service}", link: "../init.d/{service}" }
-      - *logrotate-file
       - *disabled-upstart-job
     switchedOff:
       - { path: "/etc/rc.d/init.d/{service}", template: switched-off.hbs, reader: shell, mode: "0755", isLibrary: true }

@@ -8,14 +8,14 @@ start: initctl start {service}
 
 flavours:
   0.6.5:
-    files:
-      - *job-file
-      - { path: "/etc/logrotate.d/mesosc-{service}", template: logrotate.hbs }
+    logLibrary: true
+    files: [*job-file]
     switchedOff:
       - { path: "/etc/init/{service}.conf", template: switched-off.hbs, reader: upstart }
     overrides:
       - { paths: ["/etc/rc.d/rc?.d/S??{service}"] }
   "1":
+    logLibrary: true
     files: [*job-file]
     switchedOff:
       - { path: "/etc/init/{service}.override", template: override.hbs, reader: upstart }

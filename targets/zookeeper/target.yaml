@@ -122,6 +122,9 @@ definitions:
     view: { id: member.id }
     reader: plain
   - &kafka-start-view { memory: jvm.memory, options: jvm.options, properties: properties, environment: environment }
+  # Kafka's own configuration starts a new log file every hour, and deletes none.
+  - &kafka-log4j-options -Dlog4j.configuration=file:/etc/{service}/log4j.properties
+  - &kafka-log4j-file { path: "/etc/{service}/log4j.properties", template: log4j.properties.hbs, view: *logging-view }
   - &kafka-reserved-variables
     - name: KAFKA_HEAP_OPTS
       instead: jvm { heap = … }
@@ -591,6 +594,8 @@ taskAccess:
   - through: znodes with ACLs
     when: { option: skipACL, is: "yes" }
     missing: "`skipACL = no`"
+
+logDirectories: [log_dir, "/var/log/zookeeper{instance}"]
 
 rollout:
   restart: leader-last
@@ -1882,6 +1887,7 @@ packagings:
           except: *zoo-cfg-fixed-keys
           readBy: "{user}"
         - *myid-in-data-dir
+        - *kafka-log4j-file
         - path: /etc/kafka/start-zookeeper{instance}
           template: kafka-start.hbs
           view: *kafka-start-view
@@ -1900,10 +1906,10 @@ packagings:
           - [/usr/bin/zookeeper-server-start, "/etc/kafka/zookeeper{instance}.properties"]
           - [/usr/bin/zookeeper-server-start, -daemon, "/etc/kafka/zookeeper{instance}.properties"]
           - [org.apache.zookeeper.server.quorum.QuorumPeerMain, "/etc/kafka/zookeeper{instance}.properties"]
-        environment: { LOG_DIR: "/var/log/zookeeper{instance}" }
-        logVariable: LOG_DIR
+        environment: { LOG_DIR: "/var/log/zookeeper{instance}", KAFKA_LOG4J_OPTS: *kafka-log4j-options }
+        logVariable: [LOG_DIR, KAFKA_LOG4J_OPTS]
         user: cp-kafka
-        directories: [dataDir, dataLogDir, "/var/log/zookeeper{instance}"]
+        directories: [dataDir, dataLogDir, log_dir, "/var/log/zookeeper{instance}"]
         successStatus: [143]
       transport:
         - { by: file, alters: [white-space-around] }
@@ -1927,6 +1933,7 @@ packagings:
           except: *zoo-cfg-fixed-keys
           readBy: "{user}"
         - *myid-in-data-dir
+        - *kafka-log4j-file
         - path: /etc/{service}/start
           template: kafka-start.hbs
           view: *kafka-start-view
@@ -1945,9 +1952,9 @@ packagings:
           - ["{prefix}/bin/zookeeper-server-start.sh", "/etc/{service}/zookeeper.properties"]
           - ["{prefix}/bin/zookeeper-server-start.sh", -daemon, "/etc/{service}/zookeeper.properties"]
           - [org.apache.zookeeper.server.quorum.QuorumPeerMain, "/etc/{service}/zookeeper.properties"]
-        environment: { LOG_DIR: "/var/log/{service}" }
-        logVariable: LOG_DIR
-        directories: [dataDir, dataLogDir, "/var/log/{service}"]
+        environment: { LOG_DIR: "/var/log/{service}", KAFKA_LOG4J_OPTS: *kafka-log4j-options }
+        logVariable: [LOG_DIR, KAFKA_LOG4J_OPTS]
+        directories: *service-directories
         successStatus: [143]
       transport:
         - { by: file, alters: [white-space-around] }

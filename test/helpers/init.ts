@@ -57,6 +57,8 @@ export function definition(init: string, platform: string, service: Service = aS
   return rendered(init, platform, facts, service, position);
 }
 
+export const logLibrary = initNamed("sysv").log.code;
+
 export const sysvLibrary = initNamed("sysv").templates.get("library.hbs")?.text ?? "";
 
 /** The content of one file of an init system. */

@@ -6,14 +6,14 @@
 import { stateDirectoriesOf } from "../model/state-directories.ts";
 import { isOnCommandLine } from "../model/secret-settings.ts";
 import { secretVariablesOf, secretVariablesPath } from "../model/unit-directives.ts";
-import type { InitFile, Template } from "../targets/target.ts";
+import type { InitFile, LogSource, Template } from "../targets/target.ts";
 import { memoize, memoizeLast } from "../../support/memoize.ts";
 import type { Text } from "../../support/secret.ts";
 import { render } from "../targets/render.ts";
 import { generatedHeader } from "../text/generated-header.ts";
 import { createDraft, draftMetadata, type Draft } from "./daemon-files.ts";
 import type { Installation } from "./installation.ts";
-import { libraryDirectory } from "./library.ts";
+import { libraryDirectory, libraryDraft } from "./library.ts";
 import type { Quoter } from "./quoter.ts";
 import { orderDigits, serviceView } from "./service-view.ts";
 import type { Service } from "./tree.ts";
@@ -30,7 +30,11 @@ export function initFiles(installation: Installation, service: Service, part: In
     path: `${directory}/{service}.service`,
     link: "../{service}.service",
   }));
-  return [...draftInitFiles(installation, service, [...files, ...links]), ...secretsFile(installation, service)];
+  return [
+    ...draftInitFiles(installation, service, [...files, ...links]),
+    ...secretsFile(installation, service),
+    ...logLibrary(installation, service),
+  ];
 }
 
 function selectInitFiles({ member, platform }: Installation, part: InitPart): readonly InitFile[] {
@@ -81,6 +85,14 @@ function draftInitFiles(installation: Installation, service: Service, files: rea
     return facts.isLibrary === true ? { ...draft, isLibrary: true } : draft;
   });
 }
+
+function logLibrary({ member }: Installation, { name }: Service): Draft[] {
+  const { flavours, log } = member.init;
+  return flavours[member.initFlavor]?.logLibrary === true ? [libraryDraft("log.sh", codeOf(log), member, name)] : [];
+}
+
+/** Cached, because `code` is a getter that assembles the library on each access. */
+const codeOf = memoize(({ code }: LogSource) => code);
 
 function secretsFile({ member }: Installation, { name: service }: Service): Draft[] {
   const variables = secretVariablesOf(member);

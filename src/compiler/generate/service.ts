@@ -7,7 +7,7 @@ import { generatedEnvironmentOf } from "../model/java/java-environment.ts";
 import { effectiveText } from "../model/member-settings.ts";
 import { isOnCommandLine } from "../model/secret-settings.ts";
 import { serviceUser, limitsOf } from "../model/service-settings.ts";
-import { stateDirectoriesOf } from "../model/state-directories.ts";
+import { normalizePath, stateDirectoriesOf } from "../model/state-directories.ts";
 import { joinTexts, Secret, type Text } from "../../support/secret.ts";
 import type { ArgumentFacts, LayoutFacts } from "../targets/target.ts";
 import { argumentsOf, type Argument } from "./arguments.ts";
@@ -33,6 +33,7 @@ export function serviceOf(installation: Installation, after: readonly string[]):
   const { defaults = {}, form } = facts.arguments ?? {};
   const unset = Object.entries(defaults).filter(([name]) => settingOf(member, name) === undefined);
   const state = stateDirectoriesOf(member).map(({ base, below }) => base + below);
+  const logs = logDirectories(installation);
   const service: Service = {
     name: facts.name,
     description: fill(facts.description),
@@ -57,6 +58,7 @@ export function serviceOf(installation: Installation, after: readonly string[]):
       ...rewrittenFiles(installation).map((path) => path.replace(/\/[^/]*$/, "")),
       ...requiredCgroups(installation),
     ],
+    ...(logs.length > 0 && { logDirectories: logs }),
     ...(convertedKeystoreOf(member) && { buildsKeystore: true }),
     stateDirectories: state.length === 0 ? undefined : [...new Set(state)],
     after,
@@ -71,6 +73,17 @@ export function serviceOf(installation: Installation, after: readonly string[]):
   };
   const unitLines = unitLinesOf(member, service);
   return unitLines.length === 0 ? service : { ...service, unitLines };
+}
+
+/** Omits a directory that is or contains one of the service's others, because an agent's tasks must reach their sandboxes. */
+function logDirectories(installation: Installation): readonly string[] {
+  const { member, layout } = installation;
+  const entries = member.role.target.logDirectories;
+  const pathsOf = (some: readonly string[]): string[] =>
+    some.flatMap((entry) => directory(entry, installation)).map(normalizePath);
+  const options = (layout.service.directories ?? []).filter((each) => !each.startsWith("/") && !entries.includes(each));
+  const others = pathsOf(options);
+  return [...new Set(pathsOf(entries))].filter((path) => !others.some((other) => `${other}/`.startsWith(`${path}/`)));
 }
 
 /**

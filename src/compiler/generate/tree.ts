@@ -42,6 +42,8 @@ export interface Service extends ServiceLimits {
   readonly workingDirectory: string | undefined;
   /** Created before the service starts, and owned by `user`. */
   readonly directories: readonly string[];
+  /** Closed to other users before the service starts, if they exist. */
+  readonly logDirectories?: readonly string[];
   /** The directories that its guard script checks before each start. Undefined if it has no state, and therefore no guard. */
   readonly stateDirectories?: readonly string[] | undefined;
   /** Set if a script builds its Java keystore before each start. */

@@ -55,6 +55,7 @@ const serviceVariables = [
   "environmentFile",
   "environment",
   "directories",
+  "logDirectories",
   "guard",
   "requiredMounts",
   "preparesAsRoot",

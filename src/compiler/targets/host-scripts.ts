@@ -18,6 +18,7 @@ const backup = {
 
 /** The parts of the scripts in generated trees. After a change, even of a comment, the next rollout updates every host. */
 export const libraryParts = {
+  log: ["log/log.sh"],
   guard: ["lib/mounts.sh", "guard/guard.sh"],
   zookeeperBackup: [...backup.before, ...backup.daemons.zookeeper, ...backup.after],
   masterBackup: [...backup.before, ...backup.daemons["mesos-master"], ...backup.after],
@@ -32,6 +33,12 @@ export function assembleGuardLibrary(read: Read): string {
 # shellcheck disable=SC2154,SC2317,SC2329 # the guard sets the variables, and functions are called by name
 
 ${joinParts(libraryParts.guard, read)}`;
+}
+
+export function assembleLogLibrary(read: Read): string {
+  return `#!/bin/sh
+# ${generatedHeader}
+${joinParts(libraryParts.log, read)}`;
 }
 
 /** The backup scripts of all daemons in one file, which a rollout can replace atomically. */

@@ -42,6 +42,7 @@ export async function loadTargets(disk: Disk, folders: readonly string[], builti
       shapes: [...all.shapes, ...valid.shapes],
       clients: [...all.clients, ...valid.clients],
       guard: builtin.guard,
+      log: builtin.log,
       backup: builtin.backup,
       firewall: builtin.firewall,
     };

@@ -4,7 +4,7 @@ import type { Disk } from "../../support/disk.ts";
 import { withUnixLines } from "../text/decode.ts";
 import { tryTo } from "../../support/try-to.ts";
 import type { Source } from "../text/source.ts";
-import { assembleBackupLibrary, assembleGuardLibrary } from "./host-scripts.ts";
+import { assembleBackupLibrary, assembleGuardLibrary, assembleLogLibrary } from "./host-scripts.ts";
 import type { RawTarget, RawTargets } from "./target-files.ts";
 import type { Template } from "./target.ts";
 
@@ -81,6 +81,11 @@ export function readTargetFolder(
       values: template("runtime/host/guard/", "service.hbs"),
       get code() {
         return assembleGuardLibrary(hostPart);
+      },
+    },
+    log: {
+      get code() {
+        return assembleLogLibrary(hostPart);
       },
     },
     firewall: {

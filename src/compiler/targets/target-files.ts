@@ -8,6 +8,7 @@ import type {
   ClientFacts,
   FirewallSource,
   GuardSource,
+  LogSource,
   InitManifest,
   Platform,
   DaemonManifest,
@@ -38,6 +39,7 @@ export interface RawTargets {
   readonly clients: readonly Source[];
   /** `guard/`. Only the built-in one is used. */
   readonly guard: GuardSource;
+  readonly log: LogSource;
   /** `backup/`. Only the built-in one is used. */
   readonly backup: BackupSource;
   /** `firewall/`. Only the built-in one is used. */

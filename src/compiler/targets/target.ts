@@ -255,6 +255,8 @@ export interface DaemonManifest {
   readonly cgroups?: readonly CgroupsLimit[];
   /** Options that name a cgroup (v2) which the daemon requires, but doesn't create. Its service creates them. */
   readonly requiredCgroups?: readonly (Conditional & { readonly option: OptionName })[];
+  /** Paths, or options that contain one. Before each start, the service closes those that exist to other users. */
+  readonly logDirectories?: readonly SingleLine[];
   /** The supported Java versions. The first entry that includes a daemon version applies. */
   readonly java?: readonly JavaFacts[];
   readonly dependencies?: readonly DependencyFacts[];
@@ -369,6 +371,11 @@ export interface GuardSource {
   readonly code: string;
 }
 
+/** The library that hides a service's log file from other users, and limits its size: targets/runtime/host/log. */
+export interface LogSource {
+  readonly code: string;
+}
+
 /** The templates of the nftables table, and of the files that load it: targets/runtime/host/firewall. */
 export type FirewallSource = Readonly<Record<"table" | "script" | "unit" | "dropIn" | "initScript" | "job", Template>>;
 
@@ -386,6 +393,7 @@ export interface BackupSource {
 export interface InitTarget extends InitManifest {
   readonly templates: ReadonlyMap<string, Template>;
   readonly guard: GuardSource;
+  readonly log: LogSource;
   readonly backup: BackupSource;
   readonly firewall: FirewallSource;
   readonly source: Source;
@@ -397,6 +405,8 @@ export interface InitFlavor {
   /** Written for each service that must not run. */
   readonly switchedOff: readonly InitFile[];
   readonly overrides?: readonly InitOverride[];
+  /** Installs /etc/mesosc/lib/log.sh, with which the templates hide a service's log file from other users and limit its size. */
+  readonly logLibrary?: true;
   /** The command that enables a service at boot, if its files alone do not; `{service}` is the name. */
   readonly enable?: NonEmptyString;
 }

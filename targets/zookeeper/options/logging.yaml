@@ -1,8 +1,5 @@
 # yaml-language-server: $schema=../../schemas/yaml/options.json
 definitions:
-  - &ignored-by-kafka-script
-    when: { packaging: [confluent, kafka] }
-    why: Kafka's start script uses its own log settings. Set `log4j.configuration` instead
   - &ignored-by-custom-installation
     when: { packaging: [custom] }
     why: the installation's own log configuration applies. Set `log4j.configuration` or `logback.configurationFile` instead
@@ -28,7 +25,6 @@ options:
     expects: an absolute path of letters, digits, `_`, `-` and `.`
     systemProperty: zookeeper.log_dir
     ineffective:
-      - *ignored-by-kafka-script
       - *ignored-by-custom-installation
       - when: { packaging: [container] }
         why: the files would be deleted with the container. Docker stores the server's output
@@ -57,7 +53,6 @@ options:
       - { value: INFO }
     systemProperty: zookeeper.logging_level
     ineffective:
-      - *ignored-by-kafka-script
       - *ignored-by-custom-installation
       - when: { option: log4j.configuration }
         why: "`log4j.configuration` determines what the server logs"

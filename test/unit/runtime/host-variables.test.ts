@@ -36,6 +36,7 @@ function generatedCode(): Readonly<Record<HostScriptName, string>> {
   const requirements = "requirements() { require; }\n";
   return {
     rollout,
+    log: "",
     // It reads the stored facts of the last rollout.
     status: rollout,
     preflight: requirements,

@@ -36,6 +36,7 @@ const zookeeper: Service = {
     { name: "ZOO_LOG_DIR", value: "/var/log/zookeeper" },
   ],
   directories: ["/var/lib/zookeeper", "/var/log/zookeeper"],
+  logDirectories: ["/var/log/zookeeper"],
   stateDirectories: ["/var/lib/zookeeper/version-2"],
   successStatus: [143],
   switchedOff: [],
@@ -55,7 +56,8 @@ const master: Service = {
   description: "Mesos master",
   role: "masters",
   command: ["/usr/bin/mesos-init-wrapper", "master"],
-  directories: ["/var/lib/mesos", "/var/log/mesos"],
+  directories: ["/var/lib/mesos"],
+  logDirectories: ["/var/log/mesos"],
   stateDirectories: ["/var/lib/mesos/replicated_log"],
   after: ["zookeeper"],
 };
@@ -67,7 +69,8 @@ const agent: Service = {
   description: "Mesos agent",
   role: "agents",
   command: ["/usr/bin/mesos-init-wrapper", "agent"],
-  directories: ["/var/lib/mesos", "/var/log/mesos"],
+  directories: ["/var/lib/mesos"],
+  logDirectories: ["/var/log/mesos"],
   stateDirectories: ["/var/lib/mesos"],
   kill: "process",
 };
@@ -80,7 +83,7 @@ const marathon: Service = {
   command: ["/usr/bin/marathon"],
   environment: [{ name: "LIBPROCESS_IP", value: "10.0.0.9" }],
   environmentFile: "/etc/default/marathon",
-  restartDelaySeconds: 1,
+  restartDelaySeconds: 5,
   successStatus: [143],
   switchedOff: [],
 };
@@ -89,7 +92,6 @@ const chronos: Service = {
   ...marathon,
   name: "chronos",
   description: "Chronos",
-  restartDelaySeconds: 20,
   role: "framework chronos",
   command: ["/usr/bin/chronos"],
   environmentFile: "/etc/default/chronos",
@@ -139,7 +141,7 @@ const daemons: readonly Daemon[] = [
     node: "m1",
     services: [zookeeper, master],
     disabled: ["mesos-slave"],
-    files: [...zookeeperFiles, ...optionFiles("mesos-master", "hostname", "ip", "log_dir", "quorum", "work_dir")],
+    files: [...zookeeperFiles, ...optionFiles("mesos-master", "hostname", "ip", "quorum", "work_dir")],
   },
   {
     name: "Mesos master 1.11.0 (apache)",
@@ -148,7 +150,7 @@ const daemons: readonly Daemon[] = [
     node: "m1",
     services: [zookeeper, master],
     disabled: ["mesos-slave"],
-    files: [...zookeeperFiles, ...optionFiles("mesos-master", "hostname", "ip", "log_dir", "quorum", "work_dir")],
+    files: [...zookeeperFiles, ...optionFiles("mesos-master", "hostname", "ip", "quorum", "work_dir")],
   },
   {
     name: "Mesos master 1.11.0 (tarball)",
@@ -166,7 +168,6 @@ const daemons: readonly Daemon[] = [
           "--quorum=2",
           "--work_dir=/var/lib/mesos",
           `--zk=${zk}/mesos`,
-          "--log_dir=/var/log/mesos",
           "--webui_dir=/opt/mesos-1.11.0/share/mesos/webui",
         ],
         environmentFile: "/etc/default/mesos-master",
@@ -182,7 +183,7 @@ const daemons: readonly Daemon[] = [
     node: "x",
     services: [{ ...agent, command: ["/usr/bin/mesos-init-wrapper", "slave"] }],
     disabled: ["mesos-master"],
-    files: optionFiles("mesos-slave", "hostname", "ip", "log_dir", "work_dir"),
+    files: optionFiles("mesos-slave", "hostname", "ip", "work_dir"),
   },
   {
     name: "Mesos agent 1.11.0 (apache)",
@@ -191,7 +192,7 @@ const daemons: readonly Daemon[] = [
     node: "x",
     services: [agent],
     disabled: ["mesos-master"],
-    files: optionFiles("mesos-agent", "hostname", "ip", "log_dir", "work_dir"),
+    files: optionFiles("mesos-agent", "hostname", "ip", "work_dir"),
   },
   {
     name: "Mesos agent 1.11.0 (tarball)",
@@ -208,7 +209,6 @@ const daemons: readonly Daemon[] = [
           "--ip=10.0.0.9",
           `--master=${zk}/mesos`,
           "--work_dir=/var/lib/mesos",
-          "--log_dir=/var/log/mesos",
           "--launcher_dir=/opt/mesos-1.11.0/libexec/mesos",
         ],
         environmentFile: "/etc/default/mesos-agent",
@@ -337,16 +337,12 @@ const inits: Readonly<
   },
   rhel6: {
     init: "upstart",
-    enabled: (name) => [`0644 root /etc/init/${name}.conf`, `0644 root /etc/logrotate.d/mesosc-${name}`],
+    enabled: (name) => [`0644 root /etc/init/${name}.conf`],
     disabled: (name) => [`0644 root /etc/init/${name}.conf`],
   },
   debian7: {
     init: "sysv",
-    enabled: (name, position) => [
-      `0755 root /etc/init.d/${name}`,
-      `0644 root /etc/logrotate.d/mesosc-${name}`,
-      ...runLevels("/etc", name, position),
-    ],
+    enabled: (name, position) => [`0755 root /etc/init.d/${name}`, ...runLevels("/etc", name, position)],
     disabled: (name) => [`0755 root /etc/init.d/${name}`],
   },
   // Upstart also runs on this platform, and must not start these services.
@@ -355,7 +351,6 @@ const inits: Readonly<
     enabled: (name, position) => [
       `0755 root /etc/rc.d/init.d/${name}`,
       `0644 root /etc/init/${name}.conf`,
-      `0644 root /etc/logrotate.d/mesosc-${name}`,
       ...runLevels("/etc/rc.d", name, position),
     ],
     disabled: (name) => [`0755 root /etc/rc.d/init.d/${name}`, `0644 root /etc/init/${name}.conf`],
@@ -381,6 +376,7 @@ describe.each(Object.entries(inits))("on %s", (os, { init, enabled, disabled }) 
         stateDirectories === undefined ? [] : [`0644 root /etc/mesosc/${name}-guard.sh`],
       ),
       ...(daemon.services.some((each) => each.stateDirectories) ? ["0644 root /etc/mesosc/lib/guard.sh"] : []),
+      ...(init === "systemd" ? [] : ["0644 root /etc/mesosc/lib/log.sh"]),
       ...(init === "sysv" ? ["0644 root /etc/mesosc/lib/sysv.sh"] : []),
       ...daemon.disabled.flatMap(disabled),
     ];

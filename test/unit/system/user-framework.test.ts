@@ -62,7 +62,6 @@ describe("a framework from a user's directory", () => {
     const compiled = await compile({ source: { file: "cluster.mesos" }, folder, targets: ["targets"] });
     expect(compiled.diagnostics.map(({ code }) => code)).toEqual([
       "service-not-enabled",
-      "logs-unpruned",
       "version-end-of-life",
       "version-unpinned",
     ]);

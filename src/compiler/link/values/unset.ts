@@ -11,9 +11,14 @@ export function unsetsOption({ value }: Entry, option: string, target: DaemonTar
   return isUnset(value) && canUnsetOption(option, target);
 }
 
-export function canUnsetOption(option: string, { derived, features }: DaemonTarget): boolean {
+/** The options that mesosc sets, and log directories, where `unset` means no log files. */
+export function canUnsetOption(option: string, { derived, features, logDirectories }: DaemonTarget): boolean {
   const ofFeatures = Object.values(features).flatMap(({ sets = [] }) => sets);
-  return Object.hasOwn(derived, option) || ofFeatures.some((each) => each.option === option);
+  return (
+    Object.hasOwn(derived, option) ||
+    logDirectories.includes(option) ||
+    ofFeatures.some((each) => each.option === option)
+  );
 }
 
 export function unsetsVariable({ key, value }: Entry, target: DaemonTarget, targets: Targets): boolean {

@@ -125,8 +125,8 @@ export interface ServiceFacts {
   readonly environmentFile?: PlainPath;
   /** @propertyNames {"pattern":"^[A-Za-z_][A-Za-z0-9_]*$","expects":"a variable name"} */
   readonly environment?: Readonly<Record<string, VariableValue>>;
-  /** The variable in `environment` that selects the log directory. `import` unsets it if the daemon runs without it. */
-  readonly logVariable?: SingleLine;
+  /** The variables in `environment` that select where the daemon logs. `import` unsets those that the daemon runs without. */
+  readonly logVariable?: SingleLine | readonly SingleLine[];
   /**
    * @pattern ^[a-z_][a-z0-9_-]*\$?$
    * @expects a user name such as "marathon"

@@ -58,7 +58,7 @@ export interface RolloutFacts {
   readonly afterRestore?: SingleLine;
   readonly downtime?: DowntimeFacts;
   /**
-   * The default of `restart_delay` in seconds, for a daemon that exits on purpose.
+   * The default of `restart_delay` in seconds, for a daemon that should return soon, but not spin if it keeps failing.
    * @asType integer
    * @minimum 1
    */

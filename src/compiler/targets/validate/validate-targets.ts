@@ -47,7 +47,10 @@ export function existingTargets({ daemons, inits, variables }: Targets, shapes: 
 }
 
 /** `valid` excludes the targets with errors. A shape with a wrong reference is the exception: it is reported, but stays. */
-export function validateTargets(raw: Omit<RawTargets, "guard" | "backup" | "firewall">, existing: ExistingTargets) {
+export function validateTargets(
+  raw: Omit<RawTargets, "guard" | "log" | "backup" | "firewall">,
+  existing: ExistingTargets,
+) {
   const diagnostics: Diagnostic[] = [];
   function isValid(errors: Iterable<Diagnostic>): boolean {
     const before = diagnostics.length;

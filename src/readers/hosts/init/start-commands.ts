@@ -1,5 +1,6 @@
 // Lists the commands that a service runs, directly or through scripts, with their users and environments.
 import { memoize } from "../../../support/memoize.ts";
+import { isSourced } from "../../../compiler/generate/library.ts";
 import { runsGuard } from "../../../compiler/model/state-directories.ts";
 import type { Targets } from "../../../compiler/targets/target.ts";
 import type { ServiceDefinition } from "./service-definition.ts";
@@ -50,8 +51,8 @@ export function commandsOf(service: ServiceDefinition, files: NodeFiles, targets
 
   function add(command: readonly string[], traced: TracedCommand, inherited: InheritedContext, depth: number): void {
     const words = withArgumentFiles(command, inherited.directory ?? "/", files);
-    // The start guard isn't part of the daemon's configuration.
-    if (runsGuard(words)) return;
+    // The start guard and the library for logs aren't part of the daemon's configuration.
+    if (runsGuard(words) || isSourced({ path: words[1] ?? "" })) return;
     const user = userIn(words) ?? inherited.user;
     const given = new Map([...service.environment, ...inherited.environment]);
     const all = depth < maxDepth ? scriptsIn(words, traced, given, files, visited) : [];

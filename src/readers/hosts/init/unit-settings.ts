@@ -29,7 +29,7 @@ const inJournal = /^(?:journal|syslog|null|inherit)/;
 const equivalentValues = new Map(
   Object.entries({
     Restart: /^(?:always|on-failure|no)$/,
-    ExecStartPre: /^[-+]*\S*(?:(?:docker|podman) (?:rm|kill|stop|pull)|mkdir|chown|install)\b/,
+    ExecStartPre: /^[-+]*\S*(?:(?:docker|podman) (?:rm|kill|stop|pull)|mkdir|chown|chmod(?= -f o= )|install)\b/,
     ExecStop: stopping,
     ExecStopPost: stopping,
     KillMode: /^(?:process|none)$/,

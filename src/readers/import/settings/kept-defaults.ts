@@ -106,7 +106,7 @@ function keptOption(option: Option, member: Member): readonly SettingEntry[] {
 function* addedVariables({ environment, absentVariables }: ImportedDaemon, member: Member): Iterable<string> {
   const { environment: generated = {}, logVariable } = layoutOf(member)?.service ?? {};
   for (const [name, value] of Object.entries(generated)) {
-    if (name === logVariable) {
+    if ([logVariable].flat().includes(name)) {
       // `environment` omits a variable that has the generated service's value, so it doesn't show whether this path was set.
       if (absentVariables.includes(name)) yield name;
       continue;

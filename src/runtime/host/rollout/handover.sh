@@ -237,10 +237,17 @@ start_predecessor() {
   done
 }
 
+# Some daemons log their passwords.
+create_private_log() (
+  umask 027
+  true >>"/var/log/$service.log" && chmod o= "/var/log/$service.log"
+)
+
 # Replaces the current shell with the daemon, outside the SSH session. Its environment may have secrets, so no command line has it.
 start_process() {
   local from=$saved/process user_id group_id groups mask
   local -a scope=() as_user
+  create_private_log
   exec >>"/var/log/$service.log" 2>&1 </dev/null 3<"$from/environ" 4<"$from/cmdline" 9>&-
   read -r user_id group_id mask groups <<<"$(awk '
     $1 == "Uid:" { user = $3 }
@@ -317,6 +324,7 @@ add_boot_hook() {
       mkdir -p "$units/multi-user.target.wants" && ln -sf "$units/$hook.service" "$units/multi-user.target.wants/"
   elif [ -d /etc/cron.d ]; then
     # cron can start before the services do.
+    create_private_log
     write_atomically "/etc/cron.d/$hook" echo "@reboot root sleep 30; $BASH $script resume_predecessor >>/var/log/$service.log 2>&1"
   fi
 }

@@ -1,12 +1,22 @@
 // SysV scripts start, stop, restart and report on real processes.
-import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import {
+  chmodSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { afterEach, describe, expect, it } from "vitest";
 import type { Service } from "../../../../src/compiler/generate/tree.ts";
 import { tryTo } from "../../../../src/support/try-to.ts";
-import { aService, definition, sysvLibrary } from "../../../helpers/init.ts";
+import { aService, definition, logLibrary, sysvLibrary } from "../../../helpers/init.ts";
 import { waitTimeout } from "../../../helpers/timeouts.ts";
 import { run } from "../../../helpers/installed.ts";
 import { lacks } from "../../../helpers/needs.ts";
@@ -46,6 +56,7 @@ function sandbox(platform: string, shell: string, changes: Partial<Service>): Sa
   mkdirSync(join(folder, "subsys"));
   const library = join(folder, "sysv.sh");
   writeFileSync(library, relocated(sysvLibrary));
+  writeFileSync(join(folder, "log.sh"), logLibrary);
   writeFileSync(script, relocated(definition("sysv", platform, service)), { mode: 0o755 });
   writeFileSync(join(folder, "functions"), redHatFunctions);
   const made: Sandbox = {
@@ -262,6 +273,37 @@ describe.skipIf(!isInstalled).each([
     kill(well.pid("program"), "SIGKILL");
     await until(() => call("status") === 3 && well.call("status") === 3);
     expect(well.log()).toContain("ended with status 137");
+  });
+
+  it("hides its log from other users, and the readable logs that it finds", async () => {
+    const fresh = box({ command: ["/bin/sh", "-c", "echo opensesame; umask; sleep 600"] });
+    const directory = join(fresh.folder, "logs");
+    const upgraded = box({ logDirectories: [directory, "/nowhere"] });
+    const logs = ["probe.log", "probe.log.1.gz", "probe.log-20270105"].map((name) => join(upgraded.folder, name));
+    for (const path of logs) writeFileSync(path, "opensesame", { mode: 0o644 });
+    mkdirSync(directory, { mode: 0o755 });
+    writeFileSync(join(directory, "old"), "opensesame", { mode: 0o644 });
+    expect([fresh.call("start"), upgraded.call("start")]).toEqual([0, 0]);
+    await until(() => fresh.log() === "opensesame\n0022\n" && (statSync(directory).mode & 0o7) === 0);
+    const paths = [join(fresh.folder, "probe.log"), ...logs, join(directory, "old")];
+    const { stdout, stderr } = run("chroot", ["--userspec=nobody:", "/", "cat", ...paths]);
+    expect([stdout, stderr.match(/Permission denied/g)?.length]).toEqual(["", paths.length]);
+  });
+
+  it("limits the size of its log, without a restart", async () => {
+    const script =
+      'head -c 53000000 /dev/zero; while [ -s "$(readlink /proc/$$/fd/1)" ]; do sleep 0.1; done; echo later; sleep 600';
+    const { folder, call, log } = box({ command: ["/bin/sh", "-c", script] });
+    for (const number of [1, 2, 3, 4]) writeFileSync(join(folder, `probe.log.${number}.gz`), String(number));
+    call("start");
+    const modes = (): readonly string[] =>
+      readdirSync(folder)
+        .filter((name) => name.startsWith("probe.log"))
+        .map((name) => `${name} ${statSync(join(folder, name), { throwIfNoEntry: false })?.mode.toString(8) ?? ""}`);
+    await until(() => statSync(join(folder, "probe.log")).size === "later\n".length);
+    const names = ["", ".1.gz", ".2.gz", ".3.gz", ".4.gz"].map((suffix) => `probe.log${suffix} 100640`);
+    await expect.poll(modes, { timeout: waitTimeout }).toEqual(names);
+    expect([log(), readFileSync(join(folder, "probe.log.4.gz"), "utf8")]).toEqual(["later\n", "3"]);
   });
 
   it("reports missing files and unsupported actions", () => {

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { definitionsUnder, differentScripts, type Definition } from "../../../helpers/every-service.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
+import { aService, definition as definitionOf, logLibrary } from "../../../helpers/init.ts";
 import { runOverRoot } from "../../../helpers/overlay.ts";
 import { runAsync } from "../../../helpers/installed.ts";
 import { lacks } from "../../../helpers/needs.ts";
@@ -97,6 +98,7 @@ describe.skipIf(lacks("namespaces", "dash"))("run by the shell with -e", () => {
       writeFileSync(join(at, "facts"), [shell, command[0], user, workingDirectory, environmentFile, ""].join("\n"));
     });
     writeFileSync(join(folder, "recorder"), recorder, { mode: 0o755 });
+    writeFileSync(join(folder, "log.sh"), logLibrary);
     const { status, stderr } = await runOverRoot(eachScript, folder);
     expect([stderr, status]).toEqual(["", 0]);
     for (const [index, { service, from }] of [...services.values()].entries()) {
@@ -109,10 +111,34 @@ describe.skipIf(lacks("namespaces", "dash"))("run by the shell with -e", () => {
       expect(words, from).toEqual(service.command.slice(1));
     }
   });
+
+  test.each([
+    ["centos6", "bash", "/var/log/probe.log"],
+    ["ubuntu14.04", "dash", "/var/log/upstart/probe.log"],
+  ])("a job on %s hides its logs from other users, and limits their size", async (platform, shell, log) => {
+    const wait = `for _ in $(seq 300); do [ -s ${log} ] || [ -e ${log}.1 ] || break; sleep 0.1; done`;
+    const job = definitionOf(
+      "upstart",
+      platform,
+      aService({ command: ["/bin/sh", "/wait"], logDirectories: ["/logs"] }),
+    );
+    const script = readJob(shell === "bash" ? "0.6.5" : "1.12", job).script() ?? "";
+    const folder = temporaryFolder({ script, wait, "log.sh": logLibrary });
+    const steps = `mkdir -p "$root/etc/mesosc/lib" "$root/var/log/upstart" "$root/logs"
+cp "$1/log.sh" "$root/etc/mesosc/lib/" && cp "$1/script" "$1/wait" "$root/"
+head -c 53000000 /dev/zero >"$root${log}" && : >"$root${log}.1.gz"
+chmod 644 "$root${log}"* && chmod 755 "$root/logs"
+chroot "$root" ${shell} -e /script
+chroot "$root" sh -c 'stat -c "%a %n" /logs ${log}*; stat -c %s ${log}'`;
+    const { stdout, stderr } = await runOverRoot(steps, folder);
+    expect([stderr, stdout]).toEqual(["", `750 /logs\n640 ${log}\n640 ${log}.1.gz\n640 ${log}.2.gz\n0\n`]);
+  });
 });
 
 /** Runs the scripts in the directory $1 one after another, as Upstart runs its children. */
 const eachScript = `
+mkdir -p "$root/etc/mesosc/lib" "$root/var/log/upstart"
+cp "$1/log.sh" "$root/etc/mesosc/lib/"
 for at in "$1"/*/; do
   { IFS= read -r shell; IFS= read -r program; IFS= read -r user; IFS= read -r folder; IFS= read -r environment; } \\
     <"$at/facts"

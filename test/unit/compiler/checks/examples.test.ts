@@ -30,7 +30,6 @@ const fixable: readonly string[] = [
   "invalid-escape",
   "json-invalid",
   "label-unused",
-  "logs-unpruned",
   "look-alike-character",
   "masters-even",
   "masters-single",

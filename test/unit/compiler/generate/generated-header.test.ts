@@ -56,7 +56,7 @@ const users = 'users { app = secret("env:PASSWORD") }';
 test.each([
   ensemble(users),
   ensemble('peer_users { peer = secret("env:PASSWORD") }'),
-  ensemble('kerberos { principal = "zookeeper/_HOST@EXAMPLE.COM"  keytab = "/etc/zookeeper.keytab" }'),
+  ensemble('kerberos { principal = "zookeeper/main@EXAMPLE.COM"  peers = false  keytab = "/etc/zookeeper.keytab" }'),
   ensemble('packaging = tarball  version = 3.9.3  environment { TOKEN = secret("env:PASSWORD") }'),
   ...["systemd", "sysv"].map(
     (

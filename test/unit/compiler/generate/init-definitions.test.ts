@@ -87,7 +87,9 @@ it.each([agent, fullService])("a newer upstart starts $name by runlevel, and wri
     "+start on runlevel [2345]",
     "+stop on runlevel [!2345]",
     "+console log",
+    `-/bin/sh /etc/mesosc/lib/log.sh /var/log/${service.name}.log $$`,
     `-exec >>/var/log/${service.name}.log 2>&1`,
+    `+/bin/sh /etc/mesosc/lib/log.sh /var/log/upstart/${service.name}.log $$`,
   ]);
 });
 
@@ -228,12 +230,6 @@ describe("files of a flavor", () => {
       ...[2, 3, 4, 5].map((level) => `/etc/rc.d/rc${level}.d/S81a ../init.d/a`),
       ...[0, 1, 6].map((level) => `/etc/rc.d/rc${level}.d/K18a ../init.d/a`),
     ]);
-  });
-
-  it("rotate the log of an upstart service", () => {
-    const files = initNamed("upstart").flavours["0.6.5"]?.files ?? [];
-    const facts = files.find(({ path }) => path.startsWith("/etc/logrotate.d/"));
-    expect(facts && rendered("upstart", "centos6", facts, agent)).toContain("/var/log/mesos-slave.log {");
   });
 });
 

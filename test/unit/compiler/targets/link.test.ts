@@ -31,6 +31,7 @@ function link(target: RawTarget): ReturnType<typeof linkTargets> {
     variables: [],
     clients: [],
     guard,
+    log: { code: "" },
     backup,
     firewall,
   });
@@ -97,6 +98,7 @@ test("a manifest with flavours is an init system, and a file under platforms is 
     variables: [],
     clients: [],
     guard,
+    log: { code: "" },
     backup,
     firewall,
   });

@@ -80,7 +80,7 @@ test("Marathon, which exits on purpose, restarts after a second", () => {
       members.slice(0, 1).map((member) => limitsOf(member).restartDelaySeconds),
     );
   expect(delays({})).toEqual([1, 20]);
-  expect(delays({ marathon: "service { restart_delay = 7s }" })).toEqual([7, 20]);
+  expect(delays({ marathon: "service { restart_delay = 7s }" })).toEqual([7, 5]);
 });
 
 describe("a deadline is half of the shortest timeout, deployed or new", () => {

@@ -198,7 +198,7 @@ test("an old version is probed at the endpoint that it has", async () => {
     };
     const pages: Readonly<Record<string, object>> = {
       "/metrics/snapshot": { "slave/registered": 1 },
-      "/state.json": { version: "0.23.0", flags: { ...flags, work_dir: "/var/lib/mesos", log_dir: "/var/log/mesos" } },
+      "/state.json": { version: "0.23.0", flags: { ...flags, work_dir: "/var/lib/mesos" } },
     };
     response.writeHead(url in pages ? 200 : 404);
     response.end(JSON.stringify(pages[url]));

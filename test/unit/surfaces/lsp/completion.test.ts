@@ -182,7 +182,7 @@ test("nodes are sorted by number, and versions newest first", async () => {
 test.each([
   ["masters", "packaging", "mesosphere | apache | aventer | …"],
   ["masters", "init", "systemd | sysv | upstart"],
-  ["masters", "log_dir", "path, default /var/log/mesos"],
+  ["masters", "work_dir", "path, default /var/lib/mesos"],
   ["agents", "isolation", "process | cgroups | appc/runtime | …, default posix/cpu,posix/mem"],
 ])("%s: the type of %s is summarized", async (role, label, expected) => {
   const items = await offered(around("|", role));
@@ -196,7 +196,7 @@ test("the default is the value that mesosc sets, not the daemon's own", async ()
     ["main", "ensemble main with the default path"],
   ]);
   expect(items.map(({ label }) => label).join(" ")).not.toContain("localhost");
-  expect(await labelsAt(around("log_dir = |"))).toContain("/var/log/mesos");
+  expect(await labelsAt(around("work_dir = |"))).toContain("/var/lib/mesos");
 });
 
 test("the editor's settings override a let", async () => {

@@ -2,7 +2,6 @@
 import { assert, expect, test } from "vitest";
 import { helpText } from "../../../../../src/compiler/diagnostics/advice.ts";
 import { helpOf } from "../../../../../src/compiler/diagnostics/describe.ts";
-import { applyEdits } from "../../../../../src/compiler/diagnostics/fixes.ts";
 import { noSettings } from "../../../../../src/compiler/settings/settings.ts";
 import { diagnosticsOf } from "../../../../helpers/analyze.ts";
 import { completeCluster, messages, testMessages } from "../../../../helpers/findings.ts";
@@ -52,9 +51,10 @@ testMessages(
   "logs-unpruned",
   {
     "roles that share a directory are reported once": [
-      "masters on m[1..3]\nagents on a[1..2]",
+      'masters on m[1..3] { log_dir = "/var/log/mesos" }\nagents on a[1..2] { log_dir = "/var/log/mesos" }',
       "nothing deletes the old log files of masters and agents in /var/log/mesos",
     ],
+    "the default": ["masters on m[1..3]\nagents on a[1..2]", 0],
     "no log files": ["masters on m[1..3] { log_dir = unset }", 0],
   },
   { settings: noSettings },
@@ -65,15 +65,9 @@ const suggestions = (text: string) =>
     ({ code }) => code.rank === "suggestion" && code.code !== "os-assumed",
   );
 
-test("the fix of logs-unpruned covers all roles, and causes no other suggestion", () => {
-  const [notice] = suggestions(completeCluster("masters on m[1..3]\nagents on a[1..2] { port = 5052 }"));
-  assert(notice?.code.code === "logs-unpruned" && notice.fix !== undefined);
-  expect(suggestions(applyEdits(notice.span.source, notice.fix.edits))).toEqual([]);
-});
-
 test.each([
-  ['log_dir = "/logs"', /^set `log_dir = unset` for masters/],
-  ["quiet = true", /^remove `quiet`, and set `log_dir = unset`/],
+  ['log_dir = "/logs"', /^remove `log_dir` from masters/],
+  ['quiet = true  log_dir = "/logs"', /^remove `quiet`, and remove `log_dir`/],
 ])("logs-unpruned offers no edit that overrides %s", (setting, help) => {
   const [notice] = suggestions(completeCluster(`masters on m[1..3] { ${setting} }`));
   assert(notice !== undefined);

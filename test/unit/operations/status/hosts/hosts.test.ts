@@ -132,7 +132,7 @@ test("reports services that are stopped, or that started before their files chan
     const address = `10.0.1.${node.slice(1)}`;
     const zk = "zk://10.0.0.1:2181,10.0.0.2:2181,10.0.0.3:2181/mesos";
     const options = { master: zk, attributes: "rack:a;zone:b", gc_delay: delay, hostname: address, ip: address };
-    const others = { log_dir: "/var/log/mesos", systemd_enable_support: "false", work_dir: "/var/lib/mesos" };
+    const others = { systemd_enable_support: "false", work_dir: "/var/lib/mesos" };
     const words = Object.entries({ ...options, ...others }).map(([name, value]) => `--${name}=${value}\0`);
     write(`${node}/mesosc/programs`, "zookeeper mesos-agent\n");
     write(`${node}/mesosc/processes/7`, ["/usr/sbin/mesos-slave\0", ...words].join(""));
