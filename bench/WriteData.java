@@ -1,4 +1,5 @@
-// WriteData DIRECTORY ZNODES TRANSACTIONS BYTES: writes a snapshot of 1 KB znodes, and a log that creates znodes of BYTES each.
+// WriteData DIRECTORY ZNODES TRANSACTIONS BYTES: writes a snapshot, and a log that creates znodes of BYTES each.
+// The snapshot's znodes have 1 KB each, or as many bytes as -DznodeBytes says.
 import java.io.File;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,7 +14,7 @@ public class WriteData {
   public static void main(String[] words) throws Exception {
     FileTxnSnapLog files = new FileTxnSnapLog(new File(words[0]), new File(words[0]));
     DataTree tree = new DataTree();
-    byte[] small = new byte[1024];
+    byte[] small = new byte[Integer.getInteger("znodeBytes", 1024)];
     byte[] large = new byte[Integer.parseInt(words[3])];
     new Random(1).nextBytes(small);
     new Random(2).nextBytes(large);
