@@ -70,7 +70,9 @@ async function diverge(environment: Environment): Promise<Node> {
   await values(environment, z1, "touch");
   // z1 becomes the leader, and has never logged the follower's last transaction.
   await systemctl("stop", leader);
-  await systemctl("start", follower);
+  const { exit, output } = await mesosc(environment, `start ${follower.name} --yes ${ssh}`);
+  expect(output).toContain(`${follower.name} counted digest mismatches`);
+  expect(exit).toBe(1);
   await untilServing(environment, [z1, follower]);
   await values(environment, z1, "touch");
   await systemctl("start", leader);
@@ -100,6 +102,9 @@ async function assertIsReported(environment: Environment, culprit: Node): Promis
     expect([...output.matchAll(/resync=(\w+)/g)].map(([, name]) => name)).toEqual([culprit.name]);
     expect(exit).toBe(1);
   }
+  const { exit, output } = await mesosc(environment, `apply --yes ${ssh}`);
+  expect(output).toMatch(new RegExp(`2 of 3 healthy; ${culprit.name} has diverged.*resync=${culprit.name}:zookeeper`));
+  expect(exit).toBe(1);
 }
 
 async function assertRequiresConsent(environment: Environment, culprit: Node): Promise<void> {

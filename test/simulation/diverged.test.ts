@@ -1,4 +1,5 @@
-// While the servers of an ensemble disagree, a run that could spread the wrong data requires consent. z1 is the leader.
+// While the servers of an ensemble disagree, a run that could spread the wrong data requires consent, and a run that ends that
+// way fails. z1 is the leader.
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { temporaryFolder } from "../helpers/folder.ts";
 import { lacks } from "../helpers/needs.ts";
@@ -16,6 +17,7 @@ const resync = (host: string) => ({ variables: { mesosc_resync: `${host}:zookeep
 const saying = (text: string): unknown => expect.stringContaining(text);
 const refused = (text: string) => ({ status: 2, changed: [], output: saying(text) });
 const passes = { status: 0, consents: [] };
+const fails = (pattern: RegExp) => ({ status: 2, output: expect.stringMatching(pattern) as unknown, locked: [] });
 const asks = { consents: ["data-loss"] };
 
 /** The events of table.py, and the result of the last one. */
@@ -23,10 +25,15 @@ const cases: Readonly<Record<string, readonly [events: readonly object[], expect
   "the playbook refuses a rolling restart": [[deployed, { ...changed, ...follower }], refused("mesosc_confirm=main")],
   "the playbook continues after the confirmation": [
     [deployed, { ...changed, ...follower, variables: { mesosc_confirm: "main" } }],
-    { status: 0, ...asks },
+    { changed: ["change z1", "change z2", "change z3"], ...asks, ...fails(/has finished.*different data/s) },
   ],
   "`apply` asks for consent": [[deployed, { ...changed, ...follower, isApply: true, isReviewed: true }], asks],
-  "a run without steps passes": [[deployed, follower], passes],
+  "a run without steps fails": [[deployed, follower], fails(/2 of 3 healthy; z2 has diverged/)],
+  "`apply` without steps fails": [
+    [deployed, { ...follower, isApply: true, isReviewed: true }],
+    { status: 2, next: saying("resync=z2:zookeeper") },
+  ],
+  "a dry run of the playbook passes": [[deployed, { ...follower, check: true }], passes],
   "a joining server is refused": [[deployed, { source: ensemble(5), ...leader }], refused("resync=z1:zookeeper")],
   "the resync of a good server is refused": [
     [deployed, { ...leader, ...resync("z3") }],
@@ -35,8 +42,12 @@ const cases: Readonly<Record<string, readonly [events: readonly object[], expect
   "the resync of a diverged follower passes": [[deployed, { ...follower, ...resync("z2") }], passes],
   "the resync of a diverged leader passes": [[deployed, { ...leader, ...resync("z1") }], passes],
   "the resync passes with a pending change": [[deployed, { ...changed, ...leader, ...resync("z1") }], passes],
-  "the resync of one of two culprits passes": [
+  "the resync of one of two culprits ends with the advice for the other": [
     [{ source: ensemble(5) }, { diverged: ["z2", "z3"], ...resync("z2") }],
+    { consents: [], ...fails(/Resynced zookeeper on z2.*resync=z3:zookeeper/s) },
+  ],
+  "the resync of the other culprit passes": [
+    [{ source: ensemble(5) }, { diverged: ["z2", "z3"], ...resync("z2") }, resync("z3")],
     passes,
   ],
   "old counts require no consent": [[deployed, { ...leader, ...resync("z1") }, changed], passes],
@@ -55,9 +66,37 @@ const cases: Readonly<Record<string, readonly [events: readonly object[], expect
   "`restart` asks for consent": [[deployed, { maintain: "restart", ...follower }], asks],
   "stopping the leader asks for consent": [[deployed, { maintain: "stop z1", ...follower }], asks],
   "stopping the diverged follower passes": [[deployed, { maintain: "stop z2", ...follower }], passes],
-  "`start` passes if the leader's data is confirmed": [
+  "`start` needs no consent if the leader's data is confirmed": [
     [{ source: ensemble(5) }, { maintain: "stop z3" }, { maintain: "start z3", ...follower }],
-    passes,
+    { consents: [], output: saying("Started zookeeper on z3") },
+  ],
+  "`start` fails if the server returns with different data": [
+    [{ source: ensemble(5) }, { maintain: "stop z3" }, { maintain: "start z3", diverged: ["z3"] }],
+    { ...fails(/4 of 5 healthy; z3 has diverged/), next: saying("resync=z3:zookeeper") },
+  ],
+  "the advice after that `start` works": [
+    [{ source: ensemble(5) }, { maintain: "stop z3" }, { maintain: "start z3", diverged: ["z3"] }, resync("z3")],
+    { ...passes, output: saying("5 of 5 healthy") },
+  ],
+  "a rollout fails if its last server diverges": [
+    [deployed, { ...changed, diverges: ["z1", "after the change on z1 in the restart of zookeeper"] }],
+    fails(/z1 has diverged.*resync=z1:zookeeper/s),
+  ],
+  "`restart` fails if its last server diverges": [
+    [deployed, { maintain: "restart", diverges: ["z1", "after the restart_service on z1 in the cycle of zookeeper"] }],
+    fails(/z1 has diverged/),
+  ],
+  "a server without digests isn't taken for equal": [
+    [{ source: ensemble(3, "on z3 { digest.enabled = false }") }, { maintain: "restart z2" }],
+    { ...passes, output: saying("Not checked: whether zookeeper on z3 has the same data") },
+  ],
+  "no server is compared with a leader without digests": [
+    [{ source: ensemble(3, "on z1 { digest.enabled = false }") }, { maintain: "restart z2" }],
+    { ...passes, output: saying("Not checked: whether zookeeper on z1, z2 and z3 has the same data") },
+  ],
+  "servers with equal digests get no warning": [
+    [deployed, changed],
+    { ...passes, output: expect.not.stringContaining("Not checked") as unknown },
   ],
   "`start` asks for consent otherwise": [
     [deployed, { maintain: "stop z3" }, { maintain: "start z3", ...leader }],

@@ -66,7 +66,7 @@ class ProbeResults(unittest.TestCase):
             service="zookeeper", members=("a", "b"), existing_members=(), retained="", is_ensemble=True
         )
         run = SimpleNamespace(
-            plan=SimpleNamespace(groups=[group], host=str, title=lambda _: "zookeeper"), scope=Scope()
+            cluster=None, plan=SimpleNamespace(groups=[group], host=str, title=lambda _: "zookeeper"), scope=Scope()
         )
         health = {(host, "zookeeper"): ProbeResult("stopped", stopped_by="by ann") for host in group.members}
         self.assertEqual(health_lines(run, health), ["zookeeper: 0 of 2 healthy; a and b are out of service"])
@@ -75,7 +75,9 @@ class ProbeResults(unittest.TestCase):
         group = SimpleNamespace(
             service="zk", members=("a", "b", "c"), existing_members=(), retained="", is_ensemble=True
         )
-        run = SimpleNamespace(plan=SimpleNamespace(groups=[group], host=str, title=lambda _: "zk"), scope=Scope())
+        run = SimpleNamespace(
+            cluster=None, plan=SimpleNamespace(groups=[group], host=str, title=lambda _: "zk"), scope=Scope()
+        )
 
         def summary(*statuses: str) -> list[str]:
             return health_lines(run, {(host, "zk"): ProbeResult(each) for host, each in zip(group.members, statuses)})

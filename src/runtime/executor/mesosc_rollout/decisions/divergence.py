@@ -53,22 +53,37 @@ class Divergence:
     def is_leader_confirmed(self) -> bool:
         return bool(self.culprits) and self.leader not in self.culprits
 
-    def describe(self, service: str, resynced: Collection[str]) -> str:
-        """`resynced` are the hosts that this run was asked to resync."""
-        return (
-            f"The servers of {service} have different data: {listed(self.counting)} counted digest mismatches. "
-            f"{self._advice(service, resynced)} Otherwise, an election or a resync can spread the wrong data."
-        )
+    @property
+    def suspects(self) -> tuple[str, ...]:
+        """The servers that don't count as healthy."""
+        return self.culprits or self.counting
 
-    def _advice(self, service: str, resynced: Collection[str]) -> str:
+    @property
+    def brief(self) -> str:
         if not self.culprits:
-            return "First run `mesosc status --ssh` to find the server with the wrong data."
+            return "the servers have different data"
+        return f"{listed(self.culprits)} {'have' if self.culprits[1:] else 'has'} diverged"
+
+    def problem(self, service: str) -> str:
+        return f"The servers of {service} have different data: {listed(self.counting)} counted digest mismatches."
+
+    def remedy(self, service: str) -> str:
+        if not self.culprits:
+            return "run `mesosc status --ssh` to find the server with the wrong data."
         culprit = self.culprits[0]
         # `flag` would add the hosts that this run was asked to resync, whose data may be right.
-        resync = f"[[rollout]] with [[variable resync]]={culprit}:{service} to replace the wrong data on {culprit}"
-        if culprit in resynced:
-            return f"This run has other steps too. With the cluster file that is deployed, first {resync}."
-        return f"First {resync}."
+        return f"[[rollout]] with [[variable resync]]={culprit}:{service} to replace the wrong data on {culprit}."
+
+    def describe(self, service: str, resynced: Collection[str]) -> str:
+        """Why a step has to wait for the remedy. `resynced` are the hosts that this run was asked to resync."""
+        is_resynced = bool(self.culprits) and self.culprits[0] in resynced
+        first = (
+            "This run has other steps too. With the cluster file that is deployed, first" if is_resynced else "First"
+        )
+        return (
+            f"{self.problem(service)} {first} {self.remedy(service)} "
+            "Otherwise, an election or a resync can spread the wrong data."
+        )
 
     def is_spread_by(self, step: Step, hosts: Sequence[str]) -> bool:
         """Whether it can change the leader, or copy the leader's data, if these hosts take the step.
@@ -97,9 +112,7 @@ class Divergence:
 def find_divergence(servers: Sequence[Server]) -> Divergence | None:
     """None if no server has counted a mismatch, or if those that have are known to agree with the leader now."""
     counting = [each for each in servers if each.mismatches]
-    # Only the servers that have applied a transaction of the latest epoch have compared their data with the present leader's.
-    epoch = max((each.zxid >> 32 for each in servers if each.zxid is not None), default=0)
-    current = [each for each in servers if each.zxid is not None and each.zxid > epoch << 32]
+    current = _current(servers)
     leaders = [each for each in servers if each.is_leader and (each in current or each.zxid is None)]
     followers = [each for each in current if not each.is_leader and each.mismatches is not None]
     differing = [each for each in followers if each.growth]
@@ -125,6 +138,25 @@ def divergence_of(cluster: Cluster, group: Group, probe_results: Mapping[str, Pr
     """Applies `find_divergence` to the probes of a group's members, by host."""
     if not any(each.mismatches for each in probe_results.values()):
         return None
+    return find_divergence(_servers(cluster, group, probe_results))
+
+
+def uncompared_hosts(cluster: Cluster, group: Group, probe_results: Mapping[str, ProbeResult]) -> list[str]:
+    """The healthy servers whose data may differ from the leader's without a count of mismatches that shows it."""
+    servers = _servers(cluster, group, probe_results)
+    compared = [each for each in _current(servers) if each.mismatches is not None]
+    # If the leader sends no digests, a counter of 0 proves nothing.
+    known = _names(compared) if any(each.is_leader for each in compared) else ()
+    return [host for host, probe in probe_results.items() if probe.is_serving and host not in known]
+
+
+def _current(servers: Sequence[Server]) -> list[Server]:
+    """Only the servers that have applied a transaction of the latest epoch have compared their data with the present leader's."""
+    epoch = max((each.zxid >> 32 for each in servers if each.zxid is not None), default=0)
+    return [each for each in servers if each.zxid is not None and each.zxid > epoch << 32]
+
+
+def _servers(cluster: Cluster, group: Group, probe_results: Mapping[str, ProbeResult]) -> list[Server]:
     servers = []
     for member in cluster.members(group, compared_hosts(cluster, group)):
         probe = probe_results.get(member.host) or ProbeResult("unknown")
@@ -135,7 +167,7 @@ def divergence_of(cluster: Cluster, group: Group, probe_results: Mapping[str, Pr
             servers.append(
                 Server(member.host, probe.is_leader, is_voter, probe.zxid, mismatches, probe.mismatch_growth)
             )
-    return find_divergence(servers)
+    return servers
 
 
 def compared_hosts(cluster: Cluster, group: Group) -> list[str]:

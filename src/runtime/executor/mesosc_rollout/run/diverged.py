@@ -1,4 +1,5 @@
-"""Requires consent to the steps that can spread the wrong data while the servers of an ensemble disagree.
+"""Requires consent to the steps that can spread the wrong data while the servers of an ensemble disagree, and fails a run that
+ends that way.
 
 If z2 has diverged, a rolling restart can make it the leader, so the operator has to confirm the loss of data with the ensemble's
 name. The resync of z2 needs no consent. decisions/divergence.py identifies the culprit.
@@ -8,7 +9,10 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
-from ..decisions.divergence import Divergence, compared_hosts, divergence_of
+from ..base.errors import RolloutError
+from ..base.wording import listed
+from ..cluster.cluster import ProbeResults
+from ..decisions.divergence import Divergence, compared_hosts, divergence_of, uncompared_hosts
 from ..facts.probe_result import ProbeResult
 from ..inputs.plan import Group, Step
 from ..inputs.types_generated import Consent
@@ -37,6 +41,39 @@ def without_consent(run: Run, group: Group, probe_results: Mapping[str, ProbeRes
     """For the gate: the divergence that fresh probes show, unless the operator has consented."""
     divergence = divergence_of(run.cluster, group, probe_results)
     return None if divergence is None or _asked(run).get(group.name) else divergence
+
+
+def require_agreement(run: Run, latest: ProbeResults) -> None:
+    """Fails if the servers of an ensemble disagree after the last step, and warns if a changed ensemble couldn't be compared.
+
+    A server can miss writes while it rejoins, and passes every health check nevertheless.
+    """
+    changed = {
+        step.group for index, step in enumerate(run.rollout.steps) if step.kind.disrupts and run.done(index).names()
+    }
+    for group in _selected_ensembles(run):
+        probe_results = {host: latest[host, group.service] for host in group.members if (host, group.service) in latest}
+        if divergence := divergence_of(run.cluster, group, probe_results):
+            raise RolloutError(
+                f"{divergence.problem(group.service)} An election can spread the wrong data.",
+                next_step=divergence.remedy(group.service),
+            )
+        if group.name in changed and (hosts := uncompared_hosts(run.cluster, group, probe_results)):
+            run.warnings.put(
+                f"Not checked: whether {group.service} on {listed(hosts)} has the same data as the other servers. That requires "
+                "digests from ZooKeeper 3.6 or later, the commands `srvr` and `mntr`, and a write since the last election.",
+                f"uncompared {group.name}",
+            )
+
+
+def _selected_ensembles(run: Run) -> list[Group]:
+    """The ensembles of several servers that the run is responsible for. `mesosc stop` promises nothing about those that remain."""
+    ensembles = [each for each in run.plan.ensembles if each.members[1:] and not run.skips(each.service)]
+    hosts = set(run.rollout.selected)
+    if request := run.scope.maintenance:
+        ensembles = [each for each in ensembles if each.name in request["groups"] and request["command"] != "stop"]
+        hosts = set(request["nodes"])
+    return [each for each in ensembles if not hosts.isdisjoint(each.members)]
 
 
 def _repairs_first(run: Run, step: Step, divergence: Divergence) -> bool:

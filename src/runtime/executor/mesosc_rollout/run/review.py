@@ -20,6 +20,7 @@ from typing import Union
 
 from ..base.wording import listed
 from ..decisions.bundles import BundleChange, describe_planned, grouped
+from ..decisions.divergence import divergence_of
 from ..facts.probe_result import ProbeResult, standalone_members
 from ..inputs.plan import Step, started_by
 from ..inputs.records import BUNDLE
@@ -180,8 +181,11 @@ def health_lines(run: Run, latest: Mapping[tuple[str, str], ProbeResult] | None 
         standalone = standalone_members(probe_results) if group.is_ensemble else []
         notable += [others[host].describe(host, is_standalone=True) for host in standalone if host in others]
         others = {host: each for host, each in others.items() if host not in standalone}
+        divergence = divergence_of(run.cluster, group, probe_results) if members[1:] else None
+        notable += [divergence.brief] if divergence else []
+        suspects = divergence.suspects if divergence else ()
         notable += [each.describe(host) for host, each in others.items() if each.status != "working"]
-        healthy = sum(each.is_serving is True for each in others.values())
+        healthy = sum(each.is_serving is True and host not in suspects for host, each in others.items())
         # Members that this rollout adds to an existing group aren't counted as unhealthy.
         added = (
             set(group.members).difference(group.existing_members, probe_results)

@@ -14,8 +14,9 @@ from typing import NamedTuple
 
 from ..base.errors import RolloutError
 from ..base.wording import START_AT_THE_TOP, by_key, listed
+from ..cluster.cluster import ProbeResults
 from ..facts.probe_result import ProbeResult
-from ..run import review, state_sync
+from ..run import diverged, review, state_sync
 from ..run.preflight import Preflight
 from ..run.run import ROLLBACK, Run, RunTable
 from ..run.task import Result, Task
@@ -74,7 +75,8 @@ def report(determine_steps: Callable[[Run], Result], describe: Callable[[Run], S
         backups = backup_tasks.describe(run) if run.scope.operation == "rollout" else ()
         summary = Summary([*failure_lines(run), *backups])
     else:
-        summary = describe(run)._replace(health=_final_health(run), warnings=warning_lines(run))
+        summary = _with_compared_data(task, describe(run))
+        summary = summary._replace(health=_final_health(run), warnings=warning_lines(run))
     if refusal := refusal_lines(run):
         needs = look_ahead.needs(run, determine_steps, "\n".join(refusal))
         next_step = needs.next_step or summary.next_step or next_step
@@ -82,6 +84,20 @@ def report(determine_steps: Callable[[Run], Result], describe: Callable[[Run], S
     summaries(run).put(summary)
     lines = [*summary.text, *([f"Next: {summary.next_step}"] if summary.next_step else ())]
     return {"failed": run.has_failed or bool(run.rollout.refusal), "changed": summary.would_change, "msg": lines}
+
+
+def _with_compared_data(task: Task, summary: Summary) -> Summary:
+    """Fails a run that ends with diverged servers. Its steps are complete and recorded, so the summary keeps its other lines."""
+    run = task.run
+    is_preview = run.scope.is_dry_run and not review.is_final(run)
+    if run.has_failed or run.rollout.refusal or run.interrupted.get() or run.scope.is_restore or is_preview:
+        return summary
+    try:
+        diverged.require_agreement(run, _final_probe_results(run) or run.cluster.probe_results)
+    except RolloutError as error:
+        run.fail(task.host.name, error, None)
+        return summary._replace(lines=[*summary.lines, str(error)], next_step=error.next_step)
+    return summary
 
 
 def warning_lines(run: Run) -> list[str]:
@@ -133,13 +149,20 @@ def replaced_lines(run: Run) -> list[str]:
 
 
 def _final_health(run: Run) -> list[str]:
+    probe_results = _final_probe_results(run)
+    return review.health_lines(run, probe_results) if probe_results else []
+
+
+def _final_probe_results(run: Run) -> ProbeResults:
+    """Empty unless the services were probed after the release of the lock."""
     found = run.final_health.all()
-    probe_results = {
+    if not found:
+        return {}
+    return {
         (host, group.service): found.get(host, {}).get(group.service, ProbeResult("unreachable"))
         for group in run.plan.groups
         for host in group.members
     }
-    return review.health_lines(run, probe_results) if found else []
 
 
 def _lock_warnings(run: Run) -> list[str]:
