@@ -212,7 +212,7 @@ const areaParts: readonly Part[] = [
       `${host}/{relay.sh,lib/logs.sh,rollout/diagnose.sh,rollout/logs.sh}`,
     ],
     ...scenarios(
-      "causes counters diagnosis diverged logged-trouble remedies stalled-log verdict writes wrong-checkout",
+      "causes counters diagnosis diverged init-limit logged-trouble remedies stalled-log verdict writes wrong-checkout",
     ),
   },
   {

@@ -24,6 +24,7 @@ export const knownCodes = indexCodes<KnownCode>([
   { code: "clock-skewed", layer: "preflight", severity: "warning" },
   { code: "disk-full", layer: "preflight", severity: "error" },
   { code: "host-unreachable", layer: "preflight", severity: "error", allowable: false },
+  { code: "init-limit-short", layer: "preflight", severity: "error" },
   { code: "java-mismatch", layer: "preflight", severity: "error" },
   { code: "jvm-option-rejected", layer: "preflight", severity: "error" },
   { code: "keystore-unusable", layer: "preflight", severity: "error" },

@@ -11,7 +11,7 @@ export const sshAdapter = join(runtime, "adapters/ssh");
 
 /** Only defines functions, so that a node's requirements can follow. */
 const preflight = [
-  ...partsIn("preflight", "run files software ports network firewalls system keystores"),
+  ...partsIn("preflight", "run files software ports network firewalls system keystores sync-time"),
   ...partsIn("lib", "mounts storage processes sockets addresses services packages"),
 ];
 

@@ -90,6 +90,7 @@ class Case:
         if "copiedLog" in event:
             world.masters.copy_log(*map(world.host, event["copiedLog"]))
         world.clock.sleep(event.get("after", 0))
+        world.ensemble.sync_seconds = event.get("syncSeconds", 0)
         world.masters.stalls = event.get("stalls", 0)
 
     def play(self, event: dict[str, Any]) -> dict[str, object]:
@@ -135,6 +136,8 @@ class Case:
         # File permissions would not stop root.
         with patch.object(state_file, "write", _refuse) if event.get("isReadOnly") else nullcontext():
             run.run()
+        if "diverges" in event and not world.host(event["diverges"][0]).service("zookeeper").data.is_diverged:
+            raise AssertionError(f"The moment never came: {event['diverges'][1]}; there were {world.moments.passed}")
         if "killed" in event and not run.is_killed:
             raise AssertionError(f"The moment never came: {event['killed']}")
         for violation in {"exception", "firewall"} & world.violations.keys():

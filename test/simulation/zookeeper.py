@@ -158,6 +158,8 @@ def _without_rivals(candidate: Service, voters: list[Service]) -> list[Service]:
 
 class Ensemble(Quorum):
     name = "zookeeper"
+    sync_seconds = 0
+    """How much longer an election or a server's return takes, because of the size of the data."""
 
     def view(self, members: list[Service]) -> View:
         return _view(tuple((each.host.index, server_of(each.process.files)) for each in members))
@@ -199,7 +201,7 @@ class Ensemble(Quorum):
         self.check_partitions()
         if not self.is_electing and any(each.process.leader is None for each in members):
             self.is_electing = True
-            self.world.clock.after(ELECTION_SECONDS, self._elect)
+            self.world.clock.after(ELECTION_SECONDS + self.sync_seconds, self._elect)
 
     def probed(self, service: Service) -> int:
         """A health check is a transaction. Returns the server's position after it."""

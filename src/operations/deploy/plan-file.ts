@@ -1,6 +1,8 @@
 // `plan.json`, from which src/runtime/executor runs a rollout: the steps of `mesosc plan`, and steps for hosts whose deployed
 // state is unknown. The keys are stored, so they keep their names.
 import { weightedQuorumOf, type Quorum } from "../../compiler/model/quorum.ts";
+import type { Member } from "../../compiler/model/cluster.ts";
+import { serverTiming } from "../../compiler/model/timing.ts";
 import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
 import { describe, messageOf } from "../../compiler/diagnostics/describe.ts";
 import type { Row } from "../plan/output/change-table.ts";
@@ -142,6 +144,8 @@ interface PlannedGroup extends TaskProtection, BackupFacts {
   readonly until: string;
   /** How long the restarted members have to stay healthy before a step is done. */
   readonly stableSeconds: number;
+  /** How long a ZooKeeper leader lets its followers copy its data: the longest `initLimit`. 0 for other services. */
+  readonly syncSeconds: number;
   /** The directories with the files for each phase. */
   readonly files: readonly string[];
   /** Settings whose change needs more than a restart. */
@@ -239,6 +243,11 @@ function phaseDirectory(index: number): string {
   return `round${String(index + 1)}/`;
 }
 
+function syncSecondsOf(member: Member): number {
+  const { initLimit = 0, tickTime = 0 } = serverTiming(member) ?? {};
+  return Math.ceil((initLimit * tickTime) / 1000);
+}
+
 function plannedGroup(group: ServiceGroup, all: readonly ServiceGroup[], plan: Plan | undefined): PlannedGroup {
   const { id, name, service, role, target, members } = group;
   const { restart, drained = false, until, stableSeconds = 0 } = target.rollout;
@@ -262,6 +271,7 @@ function plannedGroup(group: ServiceGroup, all: readonly ServiceGroup[], plan: P
     registers: drained,
     until,
     stableSeconds,
+    syncSeconds: role.kind === "ensemble" ? Math.max(0, ...members.map(syncSecondsOf)) : 0,
     ...taskProtection(group, all, plan?.downtime ?? group.downtime),
     ...backupFacts(group, plan),
     files: plan?.strategies.get(id)?.phases.map((_, index) => phaseDirectory(index)) ?? [],

@@ -55,6 +55,23 @@ node m[1..3] at 10.0.9.[1..3]`,
   ...fromWords,
 });
 
+export const initLimitShort = declare<Words>({
+  code: "init-limit-short",
+  severity: "error",
+  title: "ZooKeeper's data is too large for `initLimit`",
+  why: `With \`forceSnapshotSync\`, a leader sends its whole data to every follower after an election, and with \`snapshotSizeFactor = -1\`, to every follower that has fallen behind. A new leader gives up unless a quorum has the data within \`initLimit\` ticks. The next election then fails in the same way, so the ensemble stays down.
+
+Preflight reads the size of the data from \`mntr\`, or else from the server's files. It allows 20 s for a million znodes, plus 10 s for each gigabyte and each server of the ensemble, which assumes a gigabit network. The value that it names is twice that time. If your hosts are much faster, allow this code. If they are slower, choose a higher value.
+
+One rollout can raise \`initLimit\` together with any other change. If the ensemble is already down, or a restarted server can't rejoin under the present leader's limit, add \`--set full_restart=zookeeper\`.
+
+The finding is only a warning for a restore, and for a server that isn't healthy and starts with the files that it has.`,
+  bad: `
+ensemble main on m[1..3] { initLimit = 20s }`,
+  good: ["20s", "120s"],
+  ...fromWords,
+});
+
 export const javaMismatch = declare<Words>({
   code: "java-mismatch",
   severity: "error",

@@ -339,7 +339,7 @@ export function storageWarnings(files: string, remedy: string): Readonly<Record<
   };
 }
 
-function deployedDirectory(
+export function deployedDirectory(
   { option, fallback = option }: StateDirectory,
   deployed?: ServiceRecord,
 ): string | undefined {

@@ -33,6 +33,7 @@ import {
   type ServiceContext,
   type ServiceRequirement,
 } from "./requirement.ts";
+import { syncTimeRequirements } from "./sync-time.ts";
 import { softwareRequirements } from "./software.ts";
 import { cgroupsRequirements, initRequirements, systemRequirements } from "./system.ts";
 import { listenAddress, withoutBrackets } from "../../compiler/model/network/listen-addresses.ts";
@@ -54,6 +55,7 @@ const ofService = [
   fileRequirements,
   keystoreRequirements,
   directoryRequirements,
+  syncTimeRequirements,
   portRequirements,
   peerRequirements,
   cgroupsRequirements,

@@ -34,6 +34,24 @@ function expectOutcomes(setup: string, cases: Cases, { shell = "bash", after = "
   return stdout;
 }
 
+/** Servers with a million znodes, for a minute: 2181 answers `mntr`, 2182 only `srvr`, and 2281 requires a client certificate. */
+const fourLetterServers = String.raw`
+import os, socket, ssl, threading, time
+mntr = {b"mntr": b"zk_znode_count\t1000000\nzk_approximate_data_size\t1.03E9\n"}
+tls = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH, cafile="crt")
+tls.load_cert_chain("store.pem")
+tls.verify_mode = ssl.CERT_REQUIRED
+listen = lambda port: socket.create_server(("127.0.0.1", port))
+servers = [(listen(2181), mntr), (listen(2182), {b"srvr": b"Node count: 1000000\n"}), (tls.wrap_socket(listen(2281), server_side=True), mntr)]
+def serve(server, answers):
+    while True:
+        with server.accept()[0] as client: client.sendall(answers.get(client.recv(4), b""))
+if os.fork() == 0:
+    os.closerange(0, 3)
+    for each in servers: threading.Thread(target=serve, args=each, daemon=True).start()
+    time.sleep(60)
+`;
+
 const asNobody = "chroot --userspec=nobody:nogroup / bash";
 
 test.skipIf(lacks("shellcheck"))("shellcheck has no warnings", () => {
@@ -400,6 +418,47 @@ else: os.close(1); time.sleep(300)' "$@" 2>/dev/null </dev/null
       "misplaced /srv/data 'log.*' interrupted /srv/data /srv/logs": "ok",
       "misplaced /srv/logs 'snapshot.*' new /srv/data /srv/logs": "ok",
     });
+  });
+
+  test("the time for a snapshot follows from the size that the server reports", () => {
+    const setup = String.raw`mkdir -p /var/lib/mesosc
+      openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=zk -keyout key -out crt 2>/dev/null
+      cat key crt >store.pem; openssl pkcs12 -export -in store.pem -out store.p12 -passout pass:secret
+      echo 'port=2281 tls=yes key_store=/srv/store.pem' >/var/lib/mesosc/pem.facts
+      echo 'port=2281 tls=yes key_store=/srv/store.p12 password=secret' >/var/lib/mesosc/p12.facts
+      mkdir -p small/version-2; truncate -s 90M small/version-2/snapshot.1
+      python3 -c ${quoted(fourLetterServers)}`;
+    const short = "short `initLimit = 60`, which is enough for 1055 MB in 1000000 znodes";
+    expectOutcomes(setup, {
+      "sync_time zk 127.0.0.1 2181 /srv/none /srv/none 10 2000 30 20": short,
+      "sync_time zk 127.0.0.1 2181 /srv/none /srv/none 60 2000 30 20": "ok",
+      "sync_time pem 127.0.0.1 1 /srv/none /srv/none 10 2000 30 20": short,
+      "sync_time p12 127.0.0.1 1 /srv/none /srv/none 10 2000 30 20": short,
+      "sync_time zk 127.0.0.1 2182 /srv/small /srv/small 10 2000 30 20": /^short `initLimit = 30`.* in 1000000 znodes/,
+    });
+  });
+
+  test("the time for a snapshot follows from the files of a server that doesn't answer", () => {
+    const setup = String.raw`mkdir -p {large,small,logs,packed}/version-2 /var/lib/mesosc
+      truncate -s 1G large/version-2/snapshot.1; touch -d '1 hour ago' large/version-2/snapshot.1; touch large/version-2/snapshot.2
+      truncate -s 1M small/version-2/snapshot.1 packed/version-2/snapshot.1.gz; touch -d '1 hour ago' small/version-2/snapshot.1
+      truncate -s 1G small/version-2/log.2; head -c 8M /dev/zero >logs/version-2/log.2
+      printf 'directories=%q
+' $'/srv/large
+unset' >/var/lib/mesosc/moved.facts`;
+    expectOutcomes(setup, {
+      "sync_time zk 127.0.0.1 1 /srv/large /srv/large 10 2000 30 20": /^short `initLimit = \d+`/,
+      "sync_time moved 127.0.0.1 1 /srv/none /srv/none 10 2000 30 20": /^short/,
+      "sync_time zk 127.0.0.1 1 /srv/none /srv/none 1 1000 30 20": "ok",
+      "sync_time zk 127.0.0.1 1 /srv/small /srv/small 1 1000 30 20": "ok",
+      "sync_time zk 127.0.0.1 1 /srv/small /srv/logs 1 1000 30 20":
+        /^unknown .* up to 10 MB, for which `initLimit = 10`/,
+      "sync_time zk 127.0.0.1 1 /srv/packed /srv/packed 10 2000 30 20": /^unknown .* its snapshots are compressed/,
+    });
+    const closed = {
+      "sync_time zk 127.0.0.1 1 /srv/closed/zk /srv/closed/zk 10 2000 30 20": /^unknown .* can't be read/,
+    };
+    expectOutcomes("mkdir -m 700 closed", closed, { shell: asNobody });
   });
 
   test("a test that needs root is unknown without it", () => {

@@ -457,6 +457,33 @@ describe("behind a firewall", () => {
   });
 });
 
+describe("the time for a snapshot", () => {
+  const diffs = "forceSnapshotSync = false  snapshotSizeFactor = 0.33";
+  const syncs = (source: string, options?: Options): readonly string[] => calls(derive(source, options), "sync_time");
+
+  test("has the planned limit, and the port and the directories of the running server", () => {
+    const planned = ensemble('forceSnapshotSync = true  initLimit = 60s  clientPort = 2182  dataDir = "/new"');
+    const deployed = recordOf(checked(ensemble('dataLogDir = "/tx"')).cluster);
+    expect(syncs(planned, { deployed })).toEqual(["zookeeper 10.0.0.1 2181 /var/lib/zookeeper /tx 30 2000 30 20"]);
+    expect(severityOf(derive(planned), "sync_time", "short")).toBe("error");
+  });
+
+  test.each([
+    ["forceSnapshotSync = true  snapshotSizeFactor = 0.33", 1],
+    ["forceSnapshotSync = false  snapshotSizeFactor = -1", 1],
+    ["forceSnapshotSync = false  snapshotSizeFactor = 0", 0],
+    [diffs, 0],
+    [`${diffs}  on zk1 { forceSnapshotSync = true }`, 1],
+  ])("with %s, has %i requirements", (settings, count) => {
+    expect(syncs(ensemble(settings))).toHaveLength(count);
+  });
+
+  test("doesn't matter for a server that never has followers", () => {
+    expect(syncs(ensemble("forceSnapshotSync = true  observers = [zk1]").replaceAll("1..3", "1..4"))).toEqual([]);
+    expect(syncs(ensemble("forceSnapshotSync = true").replace("on zk*", "on zk1"))).toEqual([]);
+  });
+});
+
 test("a service is installed or moved only under an init system that the host runs", () => {
   const after = (source: string) => derive(ensemble(), { deployed: recordOf(checked(source).cluster) });
   expect(severityOf(derive(ensemble()), "init", "sysvinit")).toBe("error");

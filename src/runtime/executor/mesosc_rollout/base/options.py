@@ -86,11 +86,12 @@ def check_names(variables: Collection[str]) -> list[str]:
 class Options:
     """Reads the operator's variables.
 
-    `variable` returns None if one isn't set, and raises ValueError if it can't be evaluated.
+    `variable` returns None if one isn't set, and raises ValueError if it can't be evaluated. `sync_seconds` returns the longest
+    time that an ensemble allows for copying its data.
     """
 
-    def __init__(self, variable: Callable[[str], object]) -> None:
-        self._variable = variable
+    def __init__(self, variable: Callable[[str], object], sync_seconds: Callable[[], int] = lambda: 0) -> None:
+        self._variable, self._sync_seconds = variable, sync_seconds
 
     def names(self, name: str) -> tuple[str, ...]:
         return self._read(name, (), _names, "names separated by commas, or a list", _split)
@@ -103,8 +104,13 @@ class Options:
 
     @property
     def timeout(self) -> int:
-        """How many seconds a service has to become healthy."""
-        return self.count("tries")
+        """How many seconds a service has to become healthy.
+
+        A ZooKeeper server loads its data, waits while a new leader saves its own, and then copies that. By default, each of the
+        three may take as long as a sync.
+        """
+        default = max(VARIABLES["tries"].default, 3 * self._sync_seconds())
+        return self._read("tries", default, _count, "a number of seconds")
 
     def install_command(self, service: str) -> str:
         nothing: dict[str, str] = {}

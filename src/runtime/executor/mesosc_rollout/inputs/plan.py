@@ -161,6 +161,10 @@ class Group(PlannedGroup):
         """A step that requires this many healthy members promises that the group keeps serving."""
         return majority(len(self.voters))
 
+    def patience(self, seconds: int) -> int:
+        """How long to wait for a member after an election: these seconds, or as long as its leader lets it copy the data."""
+        return max(seconds, self.sync_seconds)
+
     def has_enough_healthy(self, healthy: Collection[str], step: Step) -> bool:
         """Whether these healthy members meet the step's requirement. If it promises a quorum, their weights decide."""
         if self.quorum.is_weighted and step.needs_count >= self.majority and not step.changes_membership:
@@ -190,6 +194,10 @@ class Plan(PlanFile):
     @property
     def masters(self) -> Group:
         return self.group(self.registrar)
+
+    @property
+    def sync_seconds(self) -> int:
+        return max((group.sync_seconds for group in self.groups), default=0)
 
     @property
     def has_state_file(self) -> bool:

@@ -96,6 +96,7 @@ class PlannedGroup:
     registers: bool = False
     until: str = ""
     stable_seconds: int = 0
+    sync_seconds: int = 0
     files: tuple[str, ...] = ()
     watched: tuple[str, ...] = ()
     watched_on: Mapping[str, Sequence[str]] = field(default_factory=dict)

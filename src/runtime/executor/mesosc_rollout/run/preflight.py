@@ -100,7 +100,7 @@ class Preflight:
         if not starts:
             # A finding that affects a framework's tasks counts if the run starts that framework on any host.
             starts = [index for index, step in self._steps.items() if step.hosts and step.service == finding.framework]
-        if not starts:
+        if not starts or self._only_returns(host, finding):
             return "warns"
         # One package can bring the software of another service, such as Java.
         upcoming = [step for index, step in host_steps.items() if index <= starts[0] and index not in results.installed]
@@ -122,6 +122,17 @@ class Preflight:
         # effects that the compiler can't list, so they may correct any error.
         may_follow = any(map(software.is_daemon, planned)) if finding.is_error else bool(planned)
         return finding.may_change_by_installing and may_follow
+
+    def _only_returns(self, host: str, finding: Finding) -> bool:
+        """Whether the finding is about slow elections, and the run only brings the server back, which can't make those slower.
+
+        A restore replaces the data that the finding is about.
+        """
+        if finding.code != "init-limit-short":
+            return False
+        cluster = self.run.cluster
+        keeps_files = cluster.facts_of(host).files.get(finding.service) == "same"
+        return self.run.scope.is_restore or (keeps_files and not cluster.probe_result(host, finding.service).is_serving)
 
     def _is_moved_aside(self, host: str, finding: Finding) -> bool:
         """Whether the finding is about data that a resync or a restore replaces before the service starts."""

@@ -142,7 +142,7 @@ class Run:
     ) -> None:
         self.compiled, self.store, self.controller, self.holder = compiled, store, controller, holder
         self.scope = scope
-        self.options = Options(controller.variable)
+        self.options = Options(controller.variable, lambda: compiled.plan.sync_seconds)
         self.began: Table[float] = Table(store, "began")
         self.cluster = Cluster(compiled, self.options, store)
         self.preflight: Table[Results] = Table(store, "preflight")
