@@ -111,7 +111,7 @@ export const icon = logo
   .replace("<svg", '<svg xmlns="http://www.w3.org/2000/svg" fill="#0f766e" stroke="#0f766e" stroke-width="2"')
   .replace(' aria-hidden="true"', "");
 
-/** A link to the playground. This is the build-time equivalent of `encodeState`. */
+/** A link to the playground. `decodeState` reads it. */
 export function playgroundLink(state: State): string {
   return `playground.html#${deflateRawSync(JSON.stringify(state)).toString("base64url")}`;
 }

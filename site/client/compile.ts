@@ -10,6 +10,7 @@ import { printPlan } from "../../src/operations/plan/output/print-plan.ts";
 import { recordOf } from "../../src/compiler/record/record-of.ts";
 import type { ClusterRecord } from "../../src/compiler/record/record.ts";
 import { analyzeOnDisk } from "../../src/compiler/workspace/workspace.ts";
+import { mask } from "../../src/support/secret.ts";
 import type { State } from "./state.ts";
 
 export interface CompileView {
@@ -57,7 +58,7 @@ export async function compile({ state, node: wanted, theme }: CompileRequest): P
   const tree = Array.from(trees.nodes()).find((each) => each.node === node);
   const shown = (tree?.files ?? []).map(({ kind, path, content }) => ({
     path,
-    text: kind === "link" ? `→ ${String(content)}\n` : String(content),
+    text: kind === "link" ? `→ ${mask(content)}\n` : mask(content),
   }));
   const plan = printPlan(planChange(previous ?? recordOf(analysis.checked), analysis.checked, analysis), "markdown");
   return { picture, result: { nodes: trees.nodeNames, node, files: shown, plan, before: previous ? before : text } };

@@ -10,7 +10,7 @@ import { escape } from "./escape.ts";
 import { isDaemonFile, nameFor } from "./file-name.ts";
 import type { ImportResult } from "./import.ts";
 import { createSource } from "./source.ts";
-import { decodeState, encodeState, type State } from "./state.ts";
+import { decodeState, encodeFiles, type State } from "./state.ts";
 import { filesView } from "./view.ts";
 
 /** The plan contains values from the cluster file, which may come from an untrusted link. */
@@ -49,6 +49,7 @@ export async function startPlayground(element: HTMLElement, worker: Worker): Pro
     const [name = "", text = ""] = Object.entries(source.files())[0] ?? [];
     const recognized = nameFor(text, name);
     if (recognized !== name) return reopenAs(recognized, text);
+    void updateLink();
     element.classList.toggle("importing", isDaemonFile(name));
     return isDaemonFile(name) ? showImport(name) : showCluster();
   }
@@ -61,7 +62,11 @@ export async function startPlayground(element: HTMLElement, worker: Worker): Pro
     await loaded;
   }
 
-  function showLink(link: string): void {
+  /** The link has the current text of the editors, and nothing else. It doesn't wait for the compiler, so it is never outdated. */
+  async function updateLink(): Promise<void> {
+    const texts = source.files();
+    const link = await encodeFiles(texts);
+    if (JSON.stringify(texts) !== JSON.stringify(source.files())) return updateLink();
     if (isPage) history.replaceState(null, "", `#${link}`);
     for (const anchor of document.querySelectorAll<HTMLAnchorElement>("a[data-link]")) anchor.hash = link;
   }
@@ -69,10 +74,9 @@ export async function startPlayground(element: HTMLElement, worker: Worker): Pro
   async function showImport(name: string): Promise<void> {
     const state = { files: source.files() };
     latest = state;
-    const [found, link] = await Promise.all([request("import", state, name), encodeState(state)]);
+    const found = await request("import", state, name);
     if (state !== latest) return;
     imported = found;
-    showLink(link);
     const text =
       found?.files["cluster.mesos"] ?? `${name} has no configuration of ZooKeeper or Mesos that can be imported.`;
     part(element, "[data-imported] code").innerHTML = escape(text).replaceAll(
@@ -92,11 +96,8 @@ export async function startPlayground(element: HTMLElement, worker: Worker): Pro
     latest = state;
     const theme = document.documentElement.dataset["theme"] as Theme | undefined;
     const shown = await request("compile", { state, node: result?.node, theme });
-    const next = shown.result === undefined ? state : { ...state, before: shown.result.before };
-    const link = await encodeState(next);
     if (state !== latest) return;
-    before = next.before;
-    showLink(link);
+    before = shown.result?.before ?? before;
     if (shown.picture !== undefined) picture.innerHTML = shown.picture;
     element.classList.toggle("stale", shown.result === undefined);
     element.dataset["ready"] = "";
@@ -152,10 +153,12 @@ export async function startPlayground(element: HTMLElement, worker: Worker): Pro
       if (view !== undefined) formatDocument(view);
     });
     part(element, "[data-share]").addEventListener("click", () => {
-      void navigator.clipboard.writeText(location.href).then(
-        () => (status.textContent = "Copied. The link contains your files, and they are not sent to a server."),
-        () => (status.textContent = "Copy the URL of this page. It contains your files."),
-      );
+      void updateLink()
+        .then(() => navigator.clipboard.writeText(location.href))
+        .then(
+          () => (status.textContent = "Copied. The link contains your files, and they are not sent to a server."),
+          () => (status.textContent = "Copy the URL of this page. It contains your files."),
+        );
     });
     part(element, "[data-import]").addEventListener("click", () => {
       picker.click();

@@ -125,7 +125,8 @@ export function createSource(element: HTMLElement, worker: Worker, changed: () =
       for (const { view } of files) view.destroy();
       editors.replaceChildren();
       files = Object.entries(texts).map(([name, text]) => openFile(folder, name, text));
-      const hasTabs = files.length > 1 || files.some(({ name }) => isDaemonFile(name));
+      // A link has the names of the files too, so any other name than the default is shown.
+      const hasTabs = files.some(({ name }) => name !== "cluster.mesos");
       tabs.replaceChildren(...(hasTabs ? files.map(({ tab }) => tab) : []));
       if (files[0] !== undefined) show(files[0]);
     },

@@ -3,12 +3,13 @@
 export interface State {
   /** Contents by path. The first file is the main cluster file. */
   readonly files: Readonly<Record<string, string>>;
-  /** The deployed cluster file, which the plan starts from. */
+  /** The deployed cluster file, which the plan starts from. Only the links of the website's own examples have it. */
   readonly before?: string;
 }
 
-export async function encodeState(state: State): Promise<string> {
-  const bytes = await pipe(new Blob([JSON.stringify(state)]), new CompressionStream("deflate-raw"));
+/** Omits `before`, which can have text that the user has deleted. */
+export async function encodeFiles(files: State["files"]): Promise<string> {
+  const bytes = await pipe(new Blob([JSON.stringify({ files })]), new CompressionStream("deflate-raw"));
   const text = Array.from(new Uint8Array(bytes), (byte) => String.fromCharCode(byte)).join("");
   return btoa(text).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
 }

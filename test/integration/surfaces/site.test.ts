@@ -2,7 +2,7 @@
 import { execFileSync, spawn } from "node:child_process";
 import { cpSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
-import { gzipSync } from "node:zlib";
+import { gzipSync, inflateRawSync } from "node:zlib";
 import type { Page, Route } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { visit, type Visit } from "../../helpers/browser.ts";
@@ -146,6 +146,30 @@ describe.skipIf(lacks("chromium"))("the website", () => {
     const other = await openPlayground(new URL(page.url()).hash);
     expect(await textIn(other)).toContain("node spare at 10.0.0.99");
     expect(await other.locator("[data-picture]").innerText()).toContain("8 nodes");
+  });
+
+  it("copies a link without the text that was deleted", async () => {
+    const page = await openPlayground();
+    await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+    const cluster = (password: string): string =>
+      `cluster c { os = debian12 }\nnode z[1..3] at 10.1.0.[1..3]\nensemble main on z* { environment { DB_PASSWORD = "${password}" } }`;
+    async function replaceText(text: string): Promise<void> {
+      await page.locator(".cm-content").click();
+      await page.keyboard.press("Control+a");
+      await page.keyboard.insertText(text);
+    }
+    await replaceText(cluster("Made-up-4711"));
+    await page.locator("[data-picture]", { hasText: "3 nodes" }).waitFor();
+    for (const text of [cluster("unset"), "no cluster"]) {
+      await replaceText(text);
+      await page.locator("output").evaluate((output) => output.replaceChildren());
+      await page.getByRole("button", { name: "Copy link" }).click();
+      await page.locator("output", { hasText: "Copied" }).waitFor();
+      for (const link of [await page.evaluate<string>("navigator.clipboard.readText()"), page.url()]) {
+        const content = inflateRawSync(Buffer.from(new URL(link).hash.slice(1), "base64url")).toString();
+        expect(JSON.parse(content)).toEqual({ files: { "cluster.mesos": text } });
+      }
+    }
   });
 
   it("edits several files of a cluster", async () => {
