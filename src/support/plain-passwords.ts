@@ -6,17 +6,24 @@ export interface Password {
   readonly start: number;
   readonly end: number;
   readonly text: string;
-  /** Otherwise, it is a guess, which is masked, but never a reason to fail a check. */
+  /** Otherwise, it is a guess, which is protected, but never a reason to fail a check. */
   readonly isCertain: boolean;
 }
 
-/** The passwords in a text, in order. `name` is the key, the variable or the file of which the text is the value. */
-export function findPasswords(text: string, name = ""): readonly Password[] {
+/**
+ * The passwords in a text, in order. `name` is the key, the variable or the file of which the text is the value. `known` are
+ * strings that are passwords wherever they occur.
+ */
+export function findPasswords(text: string, name = "", known: readonly string[] = []): readonly Password[] {
   const hasCue = cue.test(text);
-  if (!hasCue && !cue.test(name)) return [];
+  if (!hasCue && !cue.test(name) && known.length === 0) return [];
   const found = passwordName.test(name) && !harmless.test(text) ? [passwordAt(0, text, `${name}=`)] : [];
+  for (const password of known) {
+    for (let start = text.indexOf(password); start >= 0; start = text.indexOf(password, start + password.length))
+      found.push(passwordAt(start, password, ""));
+  }
   // Compiling the forms takes longer than checking a small cluster.
-  if (!hasCue) return found;
+  if (!hasCue) return withoutOverlaps(found, text);
   for (const form of forms) {
     for (const { index, 1: before = "", 2: written = "" } of text.matchAll(form)) {
       const quote = /^\\?["']/.exec(written)?.[0].length ?? 0;

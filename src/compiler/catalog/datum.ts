@@ -3,15 +3,23 @@ import type { Secret } from "../../support/secret.ts";
 import { partOf, spanText, type Span } from "../text/source.ts";
 import { maskPasswords } from "../../support/plain-passwords.ts";
 
+interface Scalar<Kind, Content> {
+  readonly kind: Kind;
+  readonly text: Content;
+  readonly span: Span;
+  /** The parts of the text that are passwords because of their source, such as `${db_password}`. */
+  readonly passwords?: readonly string[];
+}
+
 export type Datum =
   /** A bare word, verbatim. */
-  | { readonly kind: "word"; readonly text: string; readonly span: Span }
+  | Scalar<"word", string>
   /** A quoted string with escapes and interpolations resolved. */
-  | { readonly kind: "string"; readonly text: string; readonly span: Span }
+  | Scalar<"string", string>
   /** A resolved `secret("…")`. The span covers the call. `file` is the path, if the secret is a whole file. */
-  | { readonly kind: "secret"; readonly text: Secret; readonly span: Span; readonly file?: string | undefined }
+  | (Scalar<"secret", Secret> & { readonly file?: string | undefined })
   /** `file("…")`, resolved to the file's contents. */
-  | { readonly kind: "file"; readonly text: string; readonly span: Span; readonly file?: string }
+  | (Scalar<"file", string> & { readonly file?: string })
   | {
       readonly kind: "list";
       readonly items: readonly Datum[];

@@ -3,11 +3,11 @@
 // Only headings start in the first column, so content can't imitate them, and Git shows them in the header of a hunk.
 import { groupBy } from "../../support/group-by.ts";
 import { memoizeText } from "../../support/memoize.ts";
+import { maskPasswordsInFile } from "../../support/plain-passwords.ts";
 import { mask } from "../../support/secret.ts";
 import type { ClusterTrees, NodeTree, TreeFile } from "../generate/tree.ts";
 import { collapseRanges, compareNames } from "../link/names/collapse-ranges.ts";
 import { escapeText, generalize, mergeLines, printNodes, shapeOf, type Host } from "./snapshot-lines.ts";
-import { maskWithChecksums, type MaskFile } from "./snapshot-masks.ts";
 
 const title = "# mesosc snapshot of cluster ";
 
@@ -33,11 +33,14 @@ interface Block {
   readonly lines: readonly string[];
 }
 
+/** Masks the passwords that aren't secrets, such as one in a public setting. `name` is the last part of the path. */
+export type MaskFile = (content: string, name: string) => string;
+
 /** With `selected`, has only those nodes. */
 export function printSnapshot(
   trees: ClusterTrees,
   selected?: ReadonlySet<string>,
-  maskFile = maskWithChecksums,
+  maskFile: MaskFile = maskPasswordsInFile,
 ): string {
   return printEntries(escapeText(trees.cluster), collectEntries(trees, selected, maskFile));
 }

@@ -2,7 +2,6 @@
 import { structuredPatch } from "diff";
 import { tryTo } from "../../support/try-to.ts";
 import { maskPasswords } from "../../support/plain-passwords.ts";
-import { withoutChecksums } from "./snapshot-masks.ts";
 
 export interface Side {
   readonly kind: "file" | "link" | "other";
@@ -76,13 +75,15 @@ function contentLines(
 const MOST_EDITS = 4000;
 
 /** Compares the real lines, and then masks their passwords. In a directory of options, the file's path is the key of its line. */
-export function hunkLines(path: string, before: string, after: string, context = 3): readonly string[] {
+export function hunkLines(path: string, saved: string, after: string, context = 3): readonly string[] {
+  // In a snapshot of mesosc 0.8 to 0.11, a mask has a checksum, against which guesses can be tested.
+  const before = saved.replaceAll(/\(secret #[\da-f]{4}\)/g, "(secret)");
   const name = [before, after].some((text) => /\n./.test(text)) ? "" : path;
   const removed = new Set<string>();
   return unmaskedHunks(before, after, context).map((line) => {
     if (!/^[ +-]/.test(line)) return line;
     const [sign, text] = [line.charAt(0), line.slice(1)];
-    const masked = withoutChecksums(maskPasswords(text, name));
+    const masked = maskPasswords(text, name);
     if (sign === "-") removed.add(masked);
     const isOnlyChange = sign === "+" && masked !== text && removed.has(masked);
     return sign + (isOnlyChange ? masked.replaceAll("(secret)", "(secret, changed)") : masked);

@@ -163,12 +163,9 @@ function afterCommand(service: string, { after }: BackupSettings): string | unde
 
 function afterFiles({ member, layout }: Installation, { after, written }: BackupSettings): readonly BundleFile[] {
   if (!(after instanceof Secret) || member.role.kind !== "ensemble") return [];
-  const { origin, secret } = written.get("after") ?? {};
+  const { origin } = written.get("after") ?? {};
   // A command that is a single word gets the archive as its argument.
-  const command = mapText(after, withArchive);
-  // Without `secret`, the command uses no `secret(…)`, and is private only because it seems to contain a password. A snapshot,
-  // which is the text of all generated files with secrets masked, then still shows its other words.
-  const text = secret === undefined ? Secret.maskedLike(command, after) : command;
+  const text = Secret.maskedLike(mapText(after, withArchive), after);
   return [{ path: afterCommandPath(layout.service.name), write: (quoter) => `${quoter.quote({ text, origin })}\n` }];
 }
 

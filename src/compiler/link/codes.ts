@@ -757,7 +757,9 @@ export const secretInSource = declare<HardCodedSecret>({
   code: "secret-in-source",
   severity: "warning",
   title: "hard-coded secret",
-  why: `A cluster file ends up in repositories, reviews and backups, and so does every secret in it, for as long as the history exists. A password inside other text, such as a URL or a command, also reaches the state file and files that every user on the host can read. After you have replaced it with \`secret(…)\`, change the password.`,
+  why: `A cluster file ends up in repositories, reviews and backups, and so does every secret in it, for as long as the history exists. mesosc treats the password as a secret in everything that it generates, but it can't protect your cluster file or your shell's history. After you have replaced it with \`secret(…)\`, change the password.
+
+This is an error in a setting that is public, such as an agent's attribute, because mesosc can't protect a password there.`,
   bad: `
 masters on m[1..3] { credentials = [{ principal: "p", secret: "s3cr3t" }] }
                                                               ^^^^^^^^ visible to anyone who can read this file`,
@@ -773,14 +775,14 @@ export const secretSuspected = declare<HardCodedSecret>({
   severity: "information",
   rank: "security",
   title: "possibly hard-coded secret",
-  why: `The name or the flag before this value suggests a password or a token, but the value could also be harmless. mesosc masks it in plans, diffs and snapshots. If it is a secret, it still reaches your repository, the state file, and files that every user on the host can read. Replace it with \`secret(…)\`, and then change it.`,
+  why: `The name or the flag before this value suggests a password or a token, but the value could also be harmless. mesosc treats it as a secret, unless the setting is public, as an agent's attribute is. If it is a secret, it is still in your repository. Replace it with \`secret(…)\`, and then change it.`,
   bad: `
 masters on m[1..3] { environment { API_TOKEN = "c0ffee42" } }
-                                               ^^^^^^^^^^ masked in plans, diffs and snapshots`,
+                                               ^^^^^^^^^^ treated as a secret`,
   good: ['"c0ffee42"', 'secret("env:API_TOKEN")'],
   context: { environment: { API_TOKEN: "c0ffee42" } },
   message: ({ key }) => `\`${key}\` may contain a hard-coded secret`,
-  label: () => "masked in plans, diffs and snapshots",
+  label: ({ advice }) => (advice === "remove" ? "readable on the hosts" : "treated as a secret"),
   help: (data) => `if it is a secret, ${adviceOnSecret(data)}`,
 });
 

@@ -1,4 +1,5 @@
 // The systemd directives and the hardening that a member's `service` section sets.
+import { maskPasswords } from "../../support/plain-passwords.ts";
 import { directives } from "../targets/directives.ts";
 import type { Member, Setting } from "./cluster.ts";
 import { layoutOf } from "./layout-of.ts";
@@ -58,12 +59,12 @@ export function isUnitSetting(name: string): boolean {
   return name === "hardening" || directives.has(name);
 }
 
-/** The settings that change the unit, with their values for a record. */
+/** The settings that change the unit, with their values for a record. A password that had to stay in a directive is masked. */
 export function unitSettingsOf(member: Member): readonly (readonly [string, string])[] {
   if (!hasUnit(member)) return [];
   const hardening = hardeningOf(member);
   return [...(hardening === undefined ? [] : [hardening]), ...directivesOf(member)].map(({ option, text }) => [
     option.name,
-    text,
+    maskPasswords(text),
   ]);
 }

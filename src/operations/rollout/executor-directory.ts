@@ -108,6 +108,8 @@ export class ExecutorDirectory {
     this.#writeFiles(parts.playbook.filter(({ path }) => !/\.(py|yml)$/.test(path)).map(stripScriptComments));
     // This lists the cluster file and its other inputs, with their digests.
     recordSources(this.path, analysis, this.#aliases);
+    // With the key, the executor replaces the passwords in the hosts' records with digests.
+    writeFileSync(join(this.path, KEY), this.#key, { mode: 0o600 });
     const output = ansibleOutput(treesOf(cluster), parts);
     for (const tree of output.trees.nodes()) {
       const { outputs } = await output.format(tree, this.#digest);

@@ -15,6 +15,8 @@ import {
   recordFormat,
   type DigestOf,
 } from "../../compiler/record/stored.ts";
+import { hasPassword, maskPasswords } from "../../support/plain-passwords.ts";
+import { Secret } from "../../support/secret.ts";
 
 type LineNode = Omit<NodeRecord, "services">;
 
@@ -25,7 +27,34 @@ export function serviceLine(
   service: ServiceRecord,
   digestOf: DigestOf,
 ): string {
-  return stateLine(cluster, node, { format: recordFormat, service: storedService(service, digestOf) });
+  return stateLine(cluster, node, {
+    format: recordFormat,
+    service: storedService(withHiddenPasswords(service), digestOf),
+  });
+}
+
+/**
+ * A record from a host, or from mesosc 0.11 or earlier, can have passwords in plain text. A directive such as `ExecStartPost` can't
+ * have a digest, so its password is masked. The executor's stored_passwords.py does the same.
+ */
+export function withHiddenPasswords(service: ServiceRecord): ServiceRecord {
+  const { options, environment, jvm, limits } = service;
+  const hide = <Value>(value: Value, name = ""): Value | Secret =>
+    typeof value === "string" && hasPassword(value, name) ? new Secret(value) : value;
+  return {
+    ...service,
+    options: mapValues(options, hide),
+    environment: mapValues(environment, hide),
+    jvm: jvm.map((word) => hide(word)),
+    limits: limits && mapValues(limits, (text) => maskPasswords(text)),
+  };
+}
+
+function mapValues<From, To>(
+  values: Readonly<Record<string, From>>,
+  change: (value: From, name: string) => To,
+): Record<string, To> {
+  return Object.fromEntries(Object.entries(values).map(([name, value]) => [name, change(value, name)]));
 }
 
 /** The record that a host stores for a bundle. */

@@ -1,6 +1,6 @@
 // Writes the state file, which the compiler only reads. The executor also writes it, during a rollout.
 import type { StateLine } from "../../compiler/record/state-file.ts";
-import type { DigestOf } from "../../compiler/record/stored.ts";
+import { readService, storedService, type DigestOf } from "../../compiler/record/stored.ts";
 import {
   createKey,
   digestWith,
@@ -17,6 +17,8 @@ import { readState, writeState, type OutputLocation } from "../../compiler/emit/
 import { isObject, parseJson } from "../../support/json.ts";
 import { readLineFields } from "../../compiler/record/readers.generated.ts";
 import { ignoreText } from "../../compiler/emit/ignore-file.ts";
+import { tryTo } from "../../support/try-to.ts";
+import { withHiddenPasswords } from "./lines.ts";
 
 /**
  * `change` receives the current lines and returns the new content. A damaged file is never overwritten. An import passes
@@ -29,11 +31,23 @@ export function updateState(
 ): void {
   const key = readKey(output) ?? createKey();
   const digestOf = secretDigests(digestWith(key));
-  const lines = readState(output, digestOf);
+  const lines = readState(output, digestOf).map((line) => withoutPasswords(line, digestOf));
   const text = withSeen(change(lines, digestOf), keepsSeen ? lines : []);
   // The next compile needs the same key to compare the secrets.
   if (text.includes('{"secret":')) saveKey(output, key);
   writeState(output, text);
+}
+
+/** Any other line keeps its text, with the fields that this version doesn't read. */
+function withoutPasswords(line: StateLine, digestOf: DigestOf): StateLine {
+  const fields = parseJson(line.text);
+  if (!isObject(fields) || !isObject(fields["service"])) return line;
+  // The line of a service that has ended keeps its last record, although `line.service` is undefined.
+  const own = line.service ?? tryTo(() => readService(fields["service"], digestOf));
+  if (own === undefined) return line;
+  const [before, service] = [own, withHiddenPasswords(own)].map((each) => storedService(each, digestOf));
+  if (JSON.stringify(before) === JSON.stringify(service)) return line;
+  return { ...line, text: JSON.stringify({ ...fields, service }) };
 }
 
 /**

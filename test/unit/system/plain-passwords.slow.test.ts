@@ -31,14 +31,13 @@ ensemble main on z* {
 }
 masters on z* { packaging = tarball  environment { DB_PASSWORD = "two %" } }
 agents on a* {
-  attributes { db_password = "%" }
+  attributes { api_token = "%" }
   executor_environment_variables = { DB_PASSWORD: "two %" }
   default_container_info = { type: "DOCKER", docker: { image: "x", parameters: [{ key: "password", value: "%" }] } }
   on a3 { packaging = tarball }
 }
 framework marathon on z1 { environment { SMTP_PASS = "two %" } }
 `;
-const places = template.split("%").length - 1;
 
 /** `changed` selects the places that get another password. */
 function planted(changed: (place: number) => boolean = () => false): string {
@@ -82,8 +81,8 @@ test("no output has a planted password", async () => {
   for (const [path] of files) await search(`why out/${path}`, 0);
 
   edit(planted(() => true));
-  expect(await search("compile -o out --check", 1)).toContain("+export DB_PASSWORD=(secret, changed)");
-  expect(await search(`${snapshot} --check`, 1)).not.toContain("#");
+  expect(await search("compile -o out --check", 1)).toContain("Secret files");
+  await search(`${snapshot} --check`, 0);
   for (const format of ["text", "markdown", "json"]) await search(`plan -o out --format ${format}`, 0);
   await search("status --from out", 1);
   // The executor copies the rows in plan.json to the history on the hosts.
@@ -123,9 +122,8 @@ test("the editor shows no planted password", async () => {
   expect(JSON.stringify(shown).match(/.{0,80}planted/g)).toBeNull();
 });
 
-test("a snapshot changes with each planted password", () => {
-  const snapshots = Array.from({ length: places + 1 }, (_, changed) => snapshotOf(planted((at) => at === changed)));
-  expect(snapshots.map((text) => snapshots.lastIndexOf(text))).toEqual([...snapshots.keys()]);
+test("a snapshot doesn't depend on the planted passwords", () => {
+  expect(snapshotOf(planted(() => true))).toBe(snapshotOf(planted()));
 });
 
 function snapshotOf(text: string, maskFile?: typeof maskAsVersion07): string {

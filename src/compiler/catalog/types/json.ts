@@ -8,7 +8,7 @@ import { partSpan, plainText, showDatum, type Datum } from "../datum.ts";
 import { jsonDatum } from "../json-datum.ts";
 import type { Option } from "../option.ts";
 import { JsonError } from "../../../support/json.ts";
-import { isKnown, mapText, mask, revealOutline, Secret, type Text } from "../../../support/secret.ts";
+import { isKnown, mapText, mask, PlainPassword, revealOutline, Secret, type Text } from "../../../support/secret.ts";
 import type { Json, Value } from "../value.ts";
 import type { Report, ValueType } from "../value-type.ts";
 import { anyJson, readShaped } from "./shaped.ts";
@@ -84,17 +84,21 @@ function compact(text: string): string {
   return JSON.stringify(JSON.parse(text));
 }
 
+/** A password that is a number in JSON, and must stay one. */
+export class SecretNumber extends PlainPassword {}
+
 /** Compact JSON. If any string in it is a secret, so is the result: `{"password":"x"}`, shown as `{"password":"(secret)"}`. */
 export function printJson(json: Json): Text {
   const secrets: Secret[] = [];
-  const print = (printSecret: (secret: Secret) => string): string =>
+  const print = (printSecret: (secret: Secret) => string | number): string =>
     JSON.stringify(json, function (this: Readonly<Record<string, Json>>, key) {
       // The replacer's second argument is the result of `toJSON`, which redacts secrets.
       const value = this[key];
-      if (!(value instanceof Secret)) return value;
-      secrets.push(value);
-      return printSecret(value);
+      return value instanceof Secret ? printSecret(value) : value;
     });
-  const text = print(revealOutline);
-  return secrets.length === 0 ? text : new Secret(text, () => print(mask));
+  const text = print((secret) => {
+    secrets.push(secret);
+    return secret instanceof SecretNumber ? Number(revealOutline(secret)) : revealOutline(secret);
+  });
+  return secrets.length === 0 ? text : new Secret(text, () => print(mask), secrets);
 }

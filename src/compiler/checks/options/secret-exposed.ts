@@ -1,19 +1,18 @@
-// secret-exposed: a secret on a daemon's command line, in its log, in a public file, or on an unauthenticated endpoint.
+// secret-exposed: a secret on a daemon's command line, in its log, or on an unauthenticated endpoint.
 import { type OptionCondition } from "../../catalog/condition.ts";
 import { isUnknown } from "../../catalog/value.ts";
 import { advise, assignment, together, type Advice } from "../../diagnostics/advice.ts";
 import { type Cluster, type Member, type Role, type Setting } from "../../model/cluster.ts";
-import { assignmentsIn, jaasOption, sectionsOf } from "../../model/java/jaas.ts";
 import { isNameSet } from "../../model/option-values.ts";
 import { conditionAdvice, targetAdvice } from "../member-advice.ts";
-import { eachMember, settingGroups, optionOf, writtenSettings } from "../../model/member-settings.ts";
+import { eachMember, settingGroups, optionOf } from "../../model/member-settings.ts";
 import { daemonTitle } from "../../model/role-title.ts";
 import { type Finding, declareRoleCheck } from "../check.ts";
 import { applies, meets } from "../../model/conditions.ts";
 import { isPassedInFile, passedText } from "../../model/secret-settings.ts";
 import type { SecretLeak } from "../../targets/target.ts";
 import type { Span } from "../../text/source.ts";
-import { Secret } from "../../../support/secret.ts";
+import { PlainPassword, Secret, type Text } from "../../../support/secret.ts";
 import { settingSpan, writtenKey } from "../../model/spans.ts";
 import { distinctSettings, passedSettings } from "../../model/transport.ts";
 import { exampleCredentials } from "../mesos/authentication-help.ts";
@@ -41,32 +40,25 @@ framework chronos on m[1..2] {
   good: 'framework marathon on m[1..2] { http_credentials = secret("env:OPERATOR") }',
   context: { environment: { OPERATOR: "operator:s3cr3t" } },
   *checkRole(role, cluster) {
-    for (const { setting, member, transport } of passedSettings(role, ({ secret }) => secret !== undefined)) {
+    for (const { setting, member, transport } of passedSettings(role, (each) => passedText(each) instanceof Secret)) {
       if (transport.by !== "command-line" || mayBePublic(setting)) continue;
       yield {
         span: settingSpan(setting, role),
         message: `${daemonTitle(member)} (${member.packaging}) gets \`${writtenKey(setting)}\` on its command line, which every user on the node can read`,
+        severity: severityFor(passedText(setting)),
         label: "visible in the process list",
       };
     }
     yield* shownSecrets(role);
-    yield* publicPasswords(role);
     for (const leak of role.target.leaks) yield* leakedSecrets(role, leak, cluster);
   },
 });
 
-function* publicPasswords({ members }: Role): Generator<Finding> {
-  for (const { setting, span } of writtenSettings(members, jaasOption)) {
-    if (passedText(setting) instanceof Secret) continue;
-    const options = [...sectionsOf(setting).values()].flatMap(assignmentsIn);
-    if (!options.some(([name]) => name === "password" || name.startsWith("user_"))) continue;
-    yield {
-      span,
-      message: "the JAAS file has passwords, but every user on the host can read it",
-      label: "not a secret",
-      help: 'use `secret("file:PATH")` instead of `file("PATH")`',
-    };
-  }
+/** A value that is only suspected to be a password gets a notice, as from `secret-suspected`. */
+function severityFor(text: Text): Finding["severity"] {
+  const isGuess = (part: Text): boolean =>
+    typeof part === "string" || (part instanceof PlainPassword && !part.isCertain);
+  return Secret.partsOf(text).every(isGuess) ? "information" : undefined;
 }
 
 /** Secrets on the endpoint where a daemon shows its options. For credentials, it shows only the file path. */
@@ -82,6 +74,7 @@ function* shownSecrets(role: Role): Generator<Finding> {
       span: settingSpan(setting, role),
       message: `${daemonTitle(member)} shows \`${writtenKey(setting)}\` at ${shows.at} to anyone who can reach its port`,
       label: `visible at ${shows.at}`,
+      severity: severityFor(passedText(setting)),
       help: canAuthenticate ? advise`add ${withCredentials(member, shows.unless)}` : undefined,
     };
   }
@@ -101,14 +94,17 @@ function withCredentials(member: Member, condition: OptionCondition): Advice {
   );
   return together([
     conditionAdvice(member, condition),
-    ...missing.map(({ option }) => assignment(member.role, option, exampleCredentials)),
+    ...[...new Set(missing.map(({ option }) => option))].map((name) =>
+      assignment(member.role, name, exampleCredentials),
+    ),
   ]);
 }
 
 function* leakedSecrets(role: Role, leak: SecretLeak, cluster: Cluster): Generator<Finding> {
   if (leak.firstInstanceOnly === true && role.instance !== undefined) return;
-  const finding = (member: Member, name: string, span: Span): Finding => ({
+  const finding = (member: Member, name: string, span: Span, text: Text): Finding => ({
     span,
+    severity: severityFor(text),
     message: `${daemonTitle(member)} ${leak.how.replace("{secret}", `\`${name}\``)}`,
     label: leak.label,
     help: targetAdvice(cluster, member, leak.help),
@@ -121,10 +117,10 @@ function* leakedSecrets(role: Role, leak: SecretLeak, cluster: Cluster): Generat
   for (const member of role.members.filter((each) => applies(leak, each))) {
     for (const setting of member.settings.values()) {
       if (secrets.has(setting) && isLeaked(setting, member, leak))
-        yield finding(member, writtenKey(setting), settingSpan(setting, role));
+        yield finding(member, writtenKey(setting), settingSpan(setting, role), passedText(setting));
     }
     for (const { name, text, keySpan } of exposesVariables ? member.environment : []) {
-      if (text instanceof Secret) yield finding(member, name, keySpan);
+      if (text instanceof Secret) yield finding(member, name, keySpan, text);
     }
   }
 }

@@ -1,5 +1,5 @@
 // secret-interpreted: a secret in text that a program parses, and for which mesosc can't quote it.
-import { isKnown, matches, Secret, type Text } from "../../../support/secret.ts";
+import { isKnown, matches, PlainPassword, Secret, type Text } from "../../../support/secret.ts";
 import type { Member, Setting } from "../../model/cluster.ts";
 import { openQuoteIn, routesIn, type Limit, type Special } from "../../model/commands/nested-code.ts";
 import { outlineOf } from "../../model/commands/outline.ts";
@@ -18,7 +18,7 @@ export default declareRoleCheck({
   // The problem is in how mesosc installs the daemon or writes its files.
   existingFiles: false,
   title: "secret parsed as code",
-  why: `A command can pass a secret to a program that parses it again. mesosc quotes the secret if that program is a shell, as in \`sh -c\`, \`su -c\` and \`ssh\`. It can't quote for other languages, such as Python, SQL or sed. There, a quotation mark in a password ends its string, the rest runs as code, and the error message can disclose it. Pass the secret as a separate argument or in a variable instead.
+  why: `A command can pass a secret to a program that parses it again. mesosc quotes the secret if that program is a shell, as in \`sh -c\`, \`su -c\` and \`ssh\`. It can't quote for other languages, such as Python, SQL or sed. There, a quotation mark in a password ends its string, the rest runs as code, and the error message can disclose it. Pass the secret in an environment variable instead. A separate argument works too, but every user of the host can see it.
 
 Similarly, Java and its start scripts split JVM options at whitespace, so the rest of a password becomes another option.
 
@@ -32,7 +32,10 @@ ensemble main on m[1..3] {
             ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ the secret has a special character
   }
 }`,
-  good: [`vault.login('\${password}')\\""`, `import sys; vault.login(sys.argv[1])\\" \${password}"`],
+  good: [
+    `python3 -c \\"import vault; vault.login('\${password}')`,
+    `PASSWORD=\${password} python3 -c \\"import os, vault; vault.login(os.environ['PASSWORD'])`,
+  ],
   context: { environment: { PASSWORD: "it's" } },
   *checkRole({ members }) {
     for (const member of members) {
@@ -50,7 +53,7 @@ function* inUnit(member: Member): Generator<Finding> {
     for (const [index, line] of setting.text.split("\n").entries()) {
       for (const [variable, { limit }] of unitRoutes(line)) {
         const [secret] = Secret.partsOf(variables.find(({ name }) => name === variable)?.text ?? "");
-        if (limit !== undefined && secret !== undefined)
+        if (limit !== undefined && secret !== undefined && !(secret instanceof PlainPassword))
           yield inCommand(secret, limit, setting, itemSpan(setting, member.role, index));
       }
     }
@@ -74,7 +77,7 @@ function inCommand(secret: Text, { program, special }: Limit, { option }: Settin
     severity: isBroken ? "error" : "information",
     message: `\`${program}\` parses a secret in \`${option.name}\` as part of its code`,
     label: isBroken ? "the secret has a special character" : "can't be quoted",
-    help: `pass the secret to \`${program}\` as a separate argument or in a variable, or use a secret without ${special.words}`,
+    help: `pass the secret to \`${program}\` in a variable or as a separate argument, or use a secret without ${special.words}`,
   };
 }
 

@@ -1,6 +1,6 @@
-// For snapshots of mesosc 0.6 and 0.7, which mask passwords by other rules, and without a checksum.
+// For snapshots of mesosc 0.6 and 0.7, which mask passwords by other rules.
 // Without this, `compile --check` would report such a snapshot as out of date after an upgrade of mesosc.
-import type { MaskFile } from "../../emit/snapshot-masks.ts";
+import type { MaskFile } from "../../emit/snapshot.ts";
 
 /** Don't improve these patterns: they must reproduce the snapshots of those releases exactly. */
 export const maskAsVersion07: MaskFile = (content, file) => {

@@ -6,7 +6,6 @@
 //     upload --password "${mesosc_secret_1}"
 //
 // To parse the command, each secret is replaced with a single placeholder character, a hole. The result is called the outline.
-import { hasPassword } from "../../../support/plain-passwords.ts";
 import { joinTexts, Secret, type Text } from "../../../support/secret.ts";
 import type { Setting } from "../../model/cluster.ts";
 import { quoteFor, routesIn, singleQuoted } from "../../model/commands/nested-code.ts";
@@ -18,9 +17,7 @@ import { parseScript, type Place } from "../../model/commands/shell-script.ts";
  * here-document with a quoted delimiter (`<<'END'`).
  */
 export function shellCommand({ option, text, secret: command }: Setting): Text | undefined {
-  // As a `Secret`, a command with a hard-coded password stays out of public files too. Its displayed form is the whole text, in
-  // which outputs then mask the password as they do in any other public text.
-  if (command === undefined) return hasPassword(text) ? new Secret(text, () => text) : text;
+  if (command === undefined) return text;
   const outline = outlineOf(command);
   if (isHole(outline.text)) return command;
   let code = option.name === "after" ? withArchive(outline.text) : outline.text;

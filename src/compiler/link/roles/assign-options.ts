@@ -16,7 +16,8 @@ import { duplicateSetting, optionUnknown, versionNewer } from "../codes.ts";
 import { viewOf } from "../nodes/nodes.ts";
 import { optionAreas, type Entry } from "../values/blocks.ts";
 import { isOwnOption, languageSetting } from "../values/language-settings.ts";
-import { makeSetting, readSetting, reportLiteralSecrets, type Interpret } from "../values/read-setting.ts";
+import { protecting, type Interpret } from "../values/passwords.ts";
+import { makeSetting, readSetting, reportLiteralSecrets } from "../values/read-setting.ts";
 import { unsetsOption } from "../values/unset.ts";
 import { isEnsemblePath, readEnsemblePath, readZk, zkPart } from "../values/zk.ts";
 import type { EffectiveEntry, EffectiveSection, EffectiveSettings } from "./cascade.ts";
@@ -186,7 +187,7 @@ function assignEntry(
     // `tick` is ZooKeeper's `tickTime` in milliseconds. The result is "invalid" after an error, whereas undefined means no value.
     read(node, tick) {
       const view = isPerNode ? viewOf(node, resolver) : undefined;
-      return readSetting(entry, option, view, context, tick, interpret) ?? "invalid";
+      return readSetting(entry, option, view, context, tick, protecting(option, interpret)) ?? "invalid";
     },
   };
 }
@@ -213,8 +214,8 @@ export function assignSection(section: EffectiveSection, option: Option, context
       const isHalfTyped = entries.length === 0 && !spanText(span).endsWith("}");
       if (data.length < entries.length || isHalfTyped) return "invalid";
       const map: Datum = { kind: "map", entries: data, span };
-      reportLiteralSecrets(map, option, report);
-      const value = readValue(map, option, report);
+      const value = protecting(option)(map, report);
+      reportLiteralSecrets(map, option, value, report);
       if (value === undefined) return "invalid";
       return makeSetting(option, value, { kind: "written", span, entries: origins }, tick, {
         keySpan,

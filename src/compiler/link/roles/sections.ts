@@ -19,6 +19,7 @@ import { directiveReserved, nameMalformed, unknownSetting } from "../codes.ts";
 import { sectionOptions, type BuiltInSection } from "../values/language-settings.ts";
 import { isVariableName } from "../names/legal-name.ts";
 import { viewOf, type NodeDraft } from "../nodes/nodes.ts";
+import { notedPasswords, protecting, withSecretEntry } from "../values/passwords.ts";
 import { isCommand, reportPasswords, readSetting } from "../values/read-setting.ts";
 import { unsetsVariable } from "../values/unset.ts";
 import { shellCommand } from "./after-command.ts";
@@ -99,13 +100,11 @@ export function readOptions(
       context.report(unknownKey(entry, area));
       continue;
     }
-    let variables = new Map<string, Secret>();
+    const variables = new Map<string, Secret>();
     // `tick` is undefined, because no setting of a section is measured in ticks.
-    const setting = readSetting(entry, option, view, context, undefined, (datum, report) => {
-      // `readSetting` may first call this with a trial value, to choose its advice. Only the last call counts.
-      variables = new Map();
-      return readEntry(datum, option, area, variables, report);
-    });
+    const setting = readSetting(entry, option, view, context, undefined, (datum, report) =>
+      readEntry(datum, option, area, variables, report),
+    );
     if (setting === undefined) continue;
     settings.set(option.name, setting);
     for (const [name, text] of variables) secrets.push({ name, text, origin: setting.origin, keySpan: entry.keySpan });
@@ -125,11 +124,12 @@ function readEntry(
     const plain = isCommand(option.name) ? withoutSecrets(datum, option.name, variables, report) : datum;
     return plain && readDirective(directive, plain, report);
   }
-  const value = readValue(datum, option, report);
   // These values appear in messages and records, so they can't be secrets. A launch name is a key such as `classpath` or `jar`.
   const isPublic = isLaunchName(option.name) || area === "kerberos" || (area === "software" && !isCommand(option.name));
+  if (!isPublic) return protecting(option)(datum, report);
+  const value = readValue(datum, option, report);
   // A value with a secret prints as a `Secret`, not as a string.
-  if (value === undefined || !isPublic || typeof printValue(value, option) === "string") return value;
+  if (value === undefined || typeof printValue(value, option) === "string") return value;
   return report(diagnose(wrongType, datum.span, { key: option.name, expected: "a plain string", found: "a secret" }));
 }
 
@@ -182,9 +182,11 @@ export function readEnvironment(
     // If the variable names a file, as LIBPROCESS_SSL_KEY_FILE does, mesosc writes the `content` to `path` on the host, and the
     // variable gets that path. Any other variable gets the content itself. `file` is where the content was read from.
     const path = isContent ? variableFile(name, context) : undefined;
-    const content = path === undefined ? undefined : datum.text;
+    // The name of such a variable says nothing about the content of its file.
+    const text = withSecretEntry(datum.text, path === undefined ? name : "", notedPasswords(datum));
+    const content = path === undefined ? undefined : text;
     const file = isContent ? datum.file : undefined;
-    variables.push({ name, text: path ?? datum.text, content, file, origin: context.resolver.origin(value), keySpan });
+    variables.push({ name, text: path ?? text, content, file, origin: context.resolver.origin(value), keySpan });
   }
   return variables;
 }

@@ -13,6 +13,7 @@ import type { Source, Span } from "../../text/source.ts";
 import { fileMissing, secretMissing, unknownName } from "../codes.ts";
 import type { CompilerHost } from "./compiler-host.ts";
 import type { JsonFiles } from "./json-file.ts";
+import { withName } from "./passwords.ts";
 import { checkBlanks, checkContents } from "./pasted-text.ts";
 
 /** A missing secret is treated as an unknown value. It is an error only for commands that need the value. */
@@ -107,7 +108,8 @@ function readJson(argument: Datum, span: Span, context: CallContext): Datum | un
   if (path === undefined) return rejectValue(argument, { name: "json" }, '"PATH" or "PATH#/KEY"', context.report);
   const from = argument.span.source;
   const read = (): string | undefined => readText(path, from, span, context, "use a JSON file in UTF-8 or UTF-16");
-  return context.jsonFiles({ path, pointer, argument, call: span, read });
+  const datum = context.jsonFiles({ path, pointer, argument, call: span, read });
+  return datum && withName(datum, pointer.slice(pointer.lastIndexOf("/") + 1));
 }
 
 function readFile(argument: Datum, span: Span, context: CallContext): Datum | undefined {
@@ -124,7 +126,7 @@ function readFile(argument: Datum, span: Span, context: CallContext): Datum | un
   if (isSecret) secretUses.set(`${spanKey(span)} ${path}`, { name: `file:${path}`, span });
   return isSecret
     ? { kind: "secret", text: new Secret(text), span, file: path }
-    : { kind: "file", text, span, file: path };
+    : withName({ kind: "file", text, span, file: path }, path.replace(/^.*\/|\.txt$/g, ""));
 }
 
 function readSecret(

@@ -6,28 +6,25 @@
 //     resolve.ts   replaces variables, `${…}` and `secret(…)`     a datum, which is a value without a type: the word `20s`
 //     this file    parses the datum as the option's type          a `Setting` with a duration, whose text is "10", in ticks
 //
-// It also warns about passwords that are written in the cluster file. ambiguous.ts, cut-values.ts and pasted-text.ts are separate
-// passes, which warn about valid values that were probably meant differently.
+// It also warns about passwords in plain text, which passwords.ts turns into secrets. ambiguous.ts, cut-values.ts and pasted-text.ts
+// are separate passes, which warn about valid values that were probably meant differently.
 import { plainText, type Datum } from "../../catalog/datum.ts";
 import type { Option } from "../../catalog/option.ts";
 import { printValue, readValue } from "../../catalog/types.ts";
 import type { Report } from "../../catalog/value-type.ts";
 import type { Value } from "../../catalog/value.ts";
-import { diagnose } from "../../diagnostics/code.ts";
+import { diagnose, type Diagnostic } from "../../diagnostics/code.ts";
 import type { Setting, Origin } from "../../model/cluster.ts";
 import { secretInSource, type HardCodedSecret, secretSuspected } from "../codes.ts";
 import type { Entry } from "./blocks.ts";
 import type { NodeView } from "./node-view.ts";
+import type { Interpret } from "./passwords.ts";
 import type { Resolver } from "./resolve.ts";
 import { jsonDatum } from "../../catalog/json-datum.ts";
 import { JsonError } from "../../../support/json.ts";
 import { findPasswords } from "../../../support/plain-passwords.ts";
-import { mapText, Secret } from "../../../support/secret.ts";
-import type { Span } from "../../text/source.ts";
+import { mapText } from "../../../support/secret.ts";
 import { splitZkUrl } from "../../catalog/zk-url.ts";
-
-/** Converts a datum to a value; undefined if an error was reported. */
-export type Interpret = (datum: Datum, report: Report) => Value | undefined;
 
 /** Returns undefined if an error was reported. `tick` is required for options that are measured in ticks. */
 export function readSetting(
@@ -40,8 +37,10 @@ export function readSetting(
 ): Setting | undefined {
   const datum = resolver.datum(entry.value, node);
   if (datum === undefined) return undefined;
-  reportLiteralSecrets(datum, option, report, interpret);
-  const value = interpret(datum, withUseSite(entry, report));
+  const problems: Diagnostic[] = [];
+  const value = interpret(datum, (problem) => void problems.push(problem));
+  reportLiteralSecrets(datum, option, value, report);
+  for (const problem of problems) withUseSite(entry, report)(problem);
   if (value === undefined) return undefined;
   const spans = { keySpan: entry.keySpan, valueSpan: entry.value.span };
   return makeSetting(option, value, resolver.origin(entry.value), tick, spans);
@@ -58,8 +57,8 @@ function recognizeReference(text: string): HardCodedSecret["advice"] {
   return /:\$[A-Z][A-Z_\d]+(?:$|@)/.test(text) ? "add braces" : undefined;
 }
 
-/** `interpret` determines whether the advice can be to use a secret. */
-export function reportLiteralSecrets(datum: Datum, option: Option, report: Report, interpret?: Interpret): void {
+/** `value` was read from `datum`, and is undefined if that is invalid. */
+export function reportLiteralSecrets(datum: Datum, option: Option, value: Value | undefined, report: Report): void {
   const key = option.name;
   const whole = literalSecrets(datum, option);
   for (const each of whole) {
@@ -67,45 +66,40 @@ export function reportLiteralSecrets(datum: Datum, option: Option, report: Repor
     report(diagnose(secretInSource, each.span, { key, advice }, { redact: [each.span] }));
   }
   if (whole.length > 0) return;
-  const acceptsSecret = (span: Span): boolean =>
-    interpret === undefined || interpret(asSecret(datum, span), () => undefined) !== undefined;
-  reportPasswords(datum, key, report, acceptsSecret);
+  reportPasswords(datum, key, report, () => {
+    if (value === undefined || option.facts.sensitive === true) return "";
+    const printed = printValue(value, option);
+    return typeof printed === "string" ? printed : "";
+  });
 }
 
-/** Reports the passwords in the strings of a value. Only the certain ones are warnings. */
-export function reportPasswords(
-  datum: Datum,
-  key: string,
-  report: Report,
-  acceptsSecret: (span: Span) => boolean = () => true,
-): void {
-  for (const { name, text, span } of namedStrings(datum, key)) {
-    const passwords = findPasswords(text, name);
+/**
+ * Reports the passwords in the strings of a value. Only the certain ones are warnings, or errors if they couldn't become secrets.
+ * `publicText` returns the setting's final text, unless that is a secret.
+ */
+export function reportPasswords(datum: Datum, key: string, report: Report, publicText = (): string => ""): void {
+  for (const { name, string } of namedStrings(datum, key)) {
+    const { text, span } = string;
+    const passwords = findPasswords(text, name, string.passwords);
     if (passwords.length === 0) continue;
     const code = passwords.some(({ isCertain }) => isCertain) ? secretInSource : secretSuspected;
+    const shown = publicText();
+    const remaining = new Set(findPasswords(shown, name).map((each) => each.text));
+    const isPublic = shown.includes(text.trim()) || passwords.some((each) => remaining.has(each.text));
     // The default advice is to replace the whole string with `secret(…)`. If the password is only a part of it, as in a URL, the
     // advice is to interpolate a secret there. If the setting can't have a secret at all, the password has to be removed.
     const isOnlyPassword = passwords[0]?.text === text && !text.includes("://");
     let advice: HardCodedSecret["advice"];
-    if (!acceptsSecret(span)) advice = "remove";
+    if (isPublic) advice = "remove";
     else if (!isOnlyPassword) advice = "interpolate";
-    report(diagnose(code, span, { key, advice }, { redact: [span] }));
+    const isError = isPublic && code === secretInSource;
+    report(diagnose(isError ? { ...code, severity: "error" } : code, span, { key, advice }, { redact: [span] }));
   }
 }
 
-/** The datum with a secret in place of the string at a span. It is only a trial, to find out whether the option accepts one. */
-function asSecret(datum: Datum, span: Span): Datum {
-  if (datum.kind === "list") return { ...datum, items: datum.items.map((item) => asSecret(item, span)) };
-  if (datum.kind === "map")
-    return { ...datum, entries: datum.entries.map((entry) => ({ ...entry, value: asSecret(entry.value, span) })) };
-  if (!isPlain(datum) || datum.span !== span) return datum;
-  // In a unit's command, such as `-/bin/login`, the prefix would stay outside the secret, which has to start with the path.
-  return { kind: "secret", text: new Secret(datum.text.replace(/^[-+!]+(?=\/)/, "")), span };
-}
-
 /** The plain strings in a value, each with its key. */
-function namedStrings(datum: Datum, name: string): readonly { name: string; text: string; span: Span }[] {
-  if (isPlain(datum)) return [{ name, text: datum.text, span: datum.span }];
+function namedStrings(datum: Datum, name: string): readonly { name: string; string: Plain }[] {
+  if (isPlain(datum)) return [{ name, string: datum }];
   if (datum.kind === "list") return datum.items.flatMap((item) => namedStrings(item, name));
   if (datum.kind !== "map") return [];
   // Mesos lists variables and parameters as `{ name, value }` or `{ key, value }`.
@@ -166,7 +160,9 @@ function literalSecrets(datum: Datum, option: Option): readonly Datum[] {
   return datum.kind === "list" ? datum.items.flatMap((item) => literalSecrets(item, option)) : namedSecrets(datum);
 }
 
-function isPlain(datum: Datum): datum is Extract<Datum, { kind: "word" | "string" }> {
+type Plain = Extract<Datum, { kind: "word" | "string" }>;
+
+function isPlain(datum: Datum): datum is Plain {
   return datum.kind === "word" || datum.kind === "string";
 }
 

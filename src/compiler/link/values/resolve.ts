@@ -25,6 +25,7 @@ import { functionNamed, type CallContext, type MissingSecret, type SecretUse } f
 import type { CompilerHost } from "./compiler-host.ts";
 import { createJsonFiles } from "./json-file.ts";
 import { interpolateNode, type NodeView } from "./node-view.ts";
+import { namedPassword, notedPasswords, withName } from "./passwords.ts";
 import { createSizeLimiter } from "./size-limit.ts";
 import { unknownVariable, type Names } from "./variable-names.ts";
 
@@ -96,7 +97,7 @@ function resolveWhole(value: ValueSyntax, node: NodeView | undefined, context: C
   // A string with only an interpolation is treated as a word: if the node has `heap = 2GB`, `"${node.heap}"` is a size.
   const isAlone = value.kind === "string" && value.parts.length === 1 && value.parts[0]?.kind === "interpolation";
   const isWord = isAlone && datum?.kind === "string" && /^[\w.*?%+/-]+$/.test(datum.text);
-  return isWord ? { kind: "word", text: datum.text, span: datum.span } : datum;
+  return isWord ? { ...datum, kind: "word" } : datum;
 }
 
 function resolve(value: ValueSyntax, scope: Scope, context: Context): Datum | undefined {
@@ -125,13 +126,15 @@ function resolveString({ parts, span }: StringSyntax, scope: Scope, context: Con
       : undefined;
   if (list !== undefined) return list;
   const texts: Text[] = [];
+  const passwords: string[] = [];
   for (const part of parts) {
-    const text = part.kind === "text" ? part.text : interpolate(part, scope, context);
+    const text = part.kind === "text" ? part.text : interpolate(part, scope, context, passwords);
     if (text === undefined) return undefined;
     texts.push(text);
   }
   const text = joinTexts(texts);
-  return context.limitSize(typeof text === "string" ? { kind: "string", text, span } : { kind: "secret", text, span });
+  const datum: Datum = typeof text === "string" ? { kind: "string", text, span } : { kind: "secret", text, span };
+  return context.limitSize(passwords.length === 0 ? datum : { ...datum, passwords: [...new Set(passwords)] });
 }
 
 /** A string with only an interpolation of a label that is a list, such as `"${node.ports}"`, is that list. */
@@ -142,15 +145,21 @@ function interpolateList(part: InterpolationSyntax, span: Span, { node }: Scope,
   return context.limitSize({ kind: "list", items: items.map((text) => ({ kind: "word", text, span })), span, joined });
 }
 
-function interpolate(part: InterpolationSyntax, scope: Scope, context: Context): Text | undefined {
+/** Adds the passwords in the result to `passwords`. */
+function interpolate(part: InterpolationSyntax, scope: Scope, context: Context, passwords: string[]): Text | undefined {
   const { path, span } = part;
   if (path === "cluster.name") return context.clusterName;
-  if (path.startsWith("node.")) return interpolateNode(part, scope.node, context);
+  if (path.startsWith("node.")) {
+    const label = interpolateNode(part, scope.node, context);
+    passwords.push(...namedPassword(path, label ?? ""));
+    return label;
+  }
   if (path.startsWith("cluster.") && !context.lets.has(path)) {
     return context.report(diagnose(unknownName, span, { what: "variable", names: [path], nearest: "cluster.name" }));
   }
   const datum = resolveLet(path, span, scope, context);
   if (datum === undefined) return undefined;
+  passwords.push(...notedPasswords(datum));
   if (datum.kind !== "list" && datum.kind !== "map") return datum.text;
   const data = { key: `\${${path}}`, expected: "a single string", found: showDatum(datum) };
   return context.report(diagnose(wrongType, span, data));
@@ -172,7 +181,10 @@ function resolveLet(name: string, span: Span, scope: Scope, context: Context): D
   const value = definitionOf(name, context);
   if (value === undefined) return undefined;
   const resolved = context.dependsOnNode(value) ? scope.nodeLets : context.sharedLets;
-  if (!resolved.has(name)) resolved.set(name, resolve(value, { ...scope, stack: [...stack, name] }, context));
+  if (!resolved.has(name)) {
+    const datum = resolve(value, { ...scope, stack: [...stack, name] }, context);
+    resolved.set(name, datum && withName(datum, name));
+  }
   return resolved.get(name);
 }
 

@@ -1,5 +1,5 @@
 // An outline is a text with one character, a hole, in place of each secret. It can be parsed without the secrets' values.
-import { Secret, type Text } from "../../../support/secret.ts";
+import { PlainPassword, revealOutline, Secret, type Text } from "../../../support/secret.ts";
 
 /** Holes are lone surrogates, which no value contains. */
 export const holePattern = /\p{Cs}/gu;
@@ -26,9 +26,14 @@ export function outlineOf(value: Text): Outline {
   const secrets = new Map<string, Secret>();
   let text = "";
   for (const part of Secret.partsOf(value)) {
+    // A password in plain text is code that the user wrote, with its own quotes and escapes.
+    if (typeof part === "string" || part instanceof PlainPassword) {
+      text += revealOutline(part);
+      continue;
+    }
     const hole = holeAt(secrets.size);
-    text += part instanceof Secret ? hole : part;
-    if (part instanceof Secret) secrets.set(hole, part);
+    text += hole;
+    secrets.set(hole, part);
   }
   return { text, secrets };
 }

@@ -6,8 +6,8 @@ import type { Variables } from "../../../operations/rollout/variables.ts";
 /** `words` follow `mesosc`. The `variables` replace their earlier values. */
 export function nextCommand(words: readonly string[], variables: Variables, flags: readonly string[]): NextCommand {
   const added = [...Object.entries(variables).flatMap(([name, value]) => ["--set", `${name}=${value}`]), ...flags];
-  // An install command can contain a secret, and a control character isn't printed as it is.
-  if (words.some((word) => /^(--set=)?install\.|\p{Cc}/u.test(word)))
+  // An install command or the value of -D can contain a secret, and a control character isn't printed as it is.
+  if (words.some((word) => /^(--set=)?install\.|^-D|^--define|\p{Cc}/u.test(word)))
     return { lead: "add these flags to the same command", line: joined(added) };
   const isReplaced = (index: number): boolean =>
     words[index] === "--set" && Object.keys(variables).some((name) => words[index + 1]?.startsWith(`${name}=`));

@@ -59,7 +59,7 @@ class Checkout:
 
         Missing files are ignored, because pipelines delete their secrets.
         """
-        key = _read(self.output_dir / ".mesosc.key") or b""
+        key = digest_key(self.output_dir)
         changed = []
         for path, (expected, is_secret) in self._digests.items():
             content = _read(path)
@@ -155,6 +155,10 @@ def _run_git(directory: Path, *words: str) -> str | None:
     except (OSError, subprocess.SubprocessError):
         return None
     return result.stdout.decode(errors="surrogateescape").rstrip("\n")
+
+
+def digest_key(output_dir: Path) -> bytes:
+    return _read(output_dir / ".mesosc.key") or b""
 
 
 def digest_aliases(output_dir: Path) -> dict[str, str]:

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
+from dataclasses import replace
 from functools import cached_property
 from pathlib import Path
 
 from ..base.errors import RolloutError
 from . import state_file
-from .checkout import digest_aliases
+from .checkout import digest_aliases, digest_key
 from .plan import Plan, parse_plan
 from .records import Record
 from .scripts import node_file
@@ -34,6 +35,11 @@ class CompiledOutput:
     def _aliases(self) -> dict[str, str]:
         return digest_aliases(self.directory)
 
+    @cached_property
+    def key(self) -> bytes:
+        """Empty if the cluster has no secrets."""
+        return digest_key(self.directory)
+
     def with_current_digests(self, lines: Sequence[str]) -> Sequence[str]:
         """Makes the records in a host's output comparable after the digest key was lost."""
         if not self._aliases:
@@ -56,7 +62,7 @@ class CompiledOutput:
         return self.directory.with_name(f"{self.directory.name}.deployed")
 
     def read_state(self) -> state_file.State:
-        return state_file.read(self.state_path)
+        return state_file.read(self.state_path, self.key)
 
     def _records_in(self, host: str, name: str) -> dict[str, Record]:
         path = f"{host}/.services/{name}"
@@ -65,7 +71,7 @@ class CompiledOutput:
             try:
                 content = node_file(self._read, path) if file.exists() else b""
                 records = [Record.parse(line.decode()) for line in content.splitlines()]
-                self._records[file] = {each.name: each for each in records}
+                self._records[file] = {each.name: replace(each, key=self.key) for each in records}
             except (OSError, ValueError) as error:
                 raise RolloutError(f"{file} is damaged ({error}). [[Recompile]].") from error
         return self._records[file]

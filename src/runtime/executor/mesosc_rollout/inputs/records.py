@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
+import hmac
 import json
 import math
 import re
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import cast
 
+from ..base.passwords import mask_passwords
 from . import readers_generated as readers
 from .fields import MISSING
 from .quorum import Quorum
@@ -30,6 +32,8 @@ class Record:
     service: Mapping[str, object]
     """The fields of the service, or of the bundle."""
     kind: str = "service"
+    key: bytes = field(default=b"", compare=False, repr=False)
+    """The digest key of the output directory that the record comes from. It makes digests comparable with plain text."""
 
     @property
     def name(self) -> str:
@@ -87,12 +91,12 @@ class Record:
         return json.dumps({**self.fields, self.kind: self.service}, separators=(",", ":"), ensure_ascii=False)
 
     def with_fields(self, **fields: str) -> Record:
-        return Record({**self.fields, **fields}, self.service, self.kind)
+        return replace(self, fields={**self.fields, **fields})
 
     def with_service(self, **fields: object) -> Record:
         """Returns a copy with these fields of the service. The value None removes a field."""
         service = {name: value for name, value in {**self.service, **fields}.items() if value is not None}
-        return Record(self.fields, service, self.kind)
+        return replace(self, service=service)
 
     def with_hosts(self, hosts: Mapping[str, str]) -> Record:
         """Renames the hosts in the options, and sorts lists of servers, like `withHosts` in src/readers/records/compare-values.ts."""
@@ -109,12 +113,12 @@ class Record:
 
     def with_drift(self) -> Record:
         """Makes `mesosc plan` report the restart that corrects the files."""
-        return Record(self.fields, {**self.service, "files": "drifted"}, self.kind)
+        return self.with_service(files="drifted")
 
     def with_temporary_rules(self) -> Record:
         """Makes `mesosc plan` report the step that closes a firewall's ports."""
         marked: dict[str, object] = {**self.settings, "temporary rules": "loaded"}
-        return Record(self.fields, {**self.service, "settings": marked}, self.kind)
+        return self.with_service(settings=marked)
 
     @staticmethod
     def parse(line: str) -> Record:
@@ -183,13 +187,32 @@ def _pairs(left: Record, right: Record) -> list[tuple[str, object, object]]:
     """
     pairs: list[tuple[str, object, object]] = []
     shared = left.service.keys() & right.service.keys()
-    for field in sorted(shared - {"role", "files", "clients", "access", "ensembles", "joined"}):
-        old, new = left.service[field], right.service[field]
-        if isinstance(old, dict) and isinstance(new, dict):
-            pairs += [(name, old.get(name), new.get(name)) for name in sorted({*old, *new})]
-        else:
-            pairs.append((field, old, new))
-    return pairs
+    for section in sorted(shared - {"role", "files", "clients", "access", "ensembles", "joined"}):
+        old, new = left.service[section], right.service[section]
+        if not (isinstance(old, dict) and isinstance(new, dict)):
+            pairs.append((section, old, new))
+            continue
+        if section == "limits" and old != new:
+            old, new = ({name: mask_passwords(text) for name, text in each.items()} for each in (old, new))
+        pairs += [(name, old.get(name), new.get(name)) for name in sorted({*old, *new})]
+    key = left.key or right.key
+    return [(name, digest_like(old, new, key), digest_like(new, old, key)) for name, old, new in pairs]
+
+
+def stored_secret(text: str, key: bytes) -> dict[str, str]:
+    """A secret as a record has it, like `secretDigests` in src/compiler/emit/digest.ts. Without a key, it is unknown."""
+    fingerprint, digest = (hmac.new(key, each.encode(errors="replace"), "sha256").hexdigest() for each in ("", text))
+    return {"secret": f"{fingerprint[:8]}:{digest[:32]}" if key else "unknown"}
+
+
+def digest_like(value: object, model: object, key: bytes) -> object:
+    """Replaces each string in a value with its digest, if `model` has a digest with the same key in that place."""
+    if isinstance(value, list) and isinstance(model, list) and len(value) == len(model):
+        return [digest_like(item, other, key) for item, other in zip(value, model)]
+    if not isinstance(value, str) or not isinstance(model, dict) or "secret" not in model:
+        return value
+    secret = stored_secret(value, key)
+    return secret if secret["secret"].split(":")[0] == model["secret"].split(":")[0] else value
 
 
 def _compare(left: object, right: object) -> bool | None:

@@ -52,7 +52,7 @@ class State:
         del self._records[record.address, record.name][record.identity]
 
 
-def read(file: Path) -> State:
+def read(file: Path, key: bytes = b"") -> State:
     try:
         content = file.read_bytes()
     except FileNotFoundError:
@@ -72,7 +72,7 @@ def read(file: Path) -> State:
             fields = dict(record.fields)
             goal = str(fields.pop("seen", ""))
             state.seen = state.seen or goal
-            state.put(Record(fields, record.service, record.kind))
+            state.put(Record(fields, record.service, record.kind, key))
         except NewerFormatError as error:
             raise RolloutError(f"{file}:{number}: {error}. Update mesosc. Then [[recompile]].") from error
         except ValueError as error:

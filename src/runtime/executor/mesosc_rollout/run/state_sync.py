@@ -22,6 +22,7 @@ from ..facts.facts import Facts
 from ..inputs import state_file
 from ..inputs.records import Record, differences
 from ..inputs.state_file import State
+from ..inputs.stored_passwords import without_passwords
 from . import clients, history
 from .run import Run, RunTable
 
@@ -68,6 +69,11 @@ def _write(run: Run, state: State) -> None:
     # The cluster may have been renamed.
     for record in [record for record in state if "cluster" in record.fields]:
         state.put(record.with_fields(cluster=run.plan.cluster))
+    hosts = {address: name for name, address in run.plan.nodes.items()}
+    for record in state:
+        planned = run.compiled.record(hosts.get(record.address, record.address), record.name)
+        if planned is None or planned.service != record.service:
+            state.put(without_passwords(record, planned, run.compiled.key))
     try:
         state_file.write(file, state)
     except OSError as error:

@@ -90,7 +90,7 @@ test("a plan doesn't show a hard-coded password", async () => {
   writeFileSync(join(folder, "c.mesos"), source("hunter3"));
   for (const format of ["text", "markdown", "json"]) {
     const { results } = await mesosc(["plan", "--format", format], { folder });
-    expect(results).toContain("ExecStartPost");
+    expect(results).toContain("EXECSTARTPOST");
     expect(results).not.toContain("hunter");
   }
 });
