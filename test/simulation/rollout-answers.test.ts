@@ -22,6 +22,8 @@ interface Event {
   readonly stopped?: readonly string[];
   /** The hosts on which ZooKeeper's files are edited before the run. */
   readonly edited?: readonly string[];
+  /** The hosts' records get this `DB_PASSWORD` in plain text, as mesosc 0.11 stored it. */
+  readonly plainPassword?: string;
   /** A new ID for the data of a ZooKeeper server, by host. */
   readonly dataIds?: Readonly<Record<string, string>>;
   /** The hosts that lose their services, data and records before the run. */
@@ -80,6 +82,7 @@ interface Result {
   readonly next: string;
   readonly locked: readonly string[];
   readonly hasRecordedDrift: boolean;
+  readonly hasRecordedPassword: boolean;
   readonly keptState: boolean;
   readonly review: object | null;
   /** The message that `mesosc apply` prints first. */
@@ -94,6 +97,7 @@ type Case = readonly [readonly Event[], Partial<Result>];
 const cluster = (more = "", name = "c", nodes = "z[1..3] at 10.0.0.[1..3]"): string =>
   `cluster ${name} { os = debian12 }\nnode ${nodes}\nensemble main on z* { ${more} }\n`;
 const withPassword = (password: string, more = ""): string => cluster(`users { app = "${password}" }  ${more}`);
+const inEnvironment = 'environment { DB_PASSWORD = "hunter2" }';
 
 const deployed: Event = { source: cluster() };
 const withoutEnsemble: Event = { source: cluster().replace(/ensemble.*/, "") };
@@ -707,6 +711,21 @@ const cases: Readonly<Record<string, Case>> = {
   "a secret that the plan can't compare was rotated": [
     [{ source: withPassword("rotated") }, { ...bob, source: withPassword("one") }],
     refused("A colleague may have rotated it"),
+  ],
+  "a password in a host's record is no drift, and stays out of the state file of a killed run": [
+    [
+      { source: cluster(inEnvironment) },
+      { ...killed, source: cluster(`${inEnvironment}  maxClientCnxns = 99`), plainPassword: "hunter2" },
+    ],
+    { hasRecordedPassword: false, hasRecordedDrift: false },
+  ],
+  "a password in a host's record equals its digest in the state file": [
+    [{ source: cluster(inEnvironment) }, { source: changed, plainPassword: "hunter2" }],
+    { ...restarted, hasRecordedPassword: false },
+  ],
+  "another password in a host's record is drift, and stays out of the state file": [
+    [{ source: cluster(inEnvironment) }, { source: changed, plainPassword: "hunter3" }],
+    { ...refused("DB_PASSWORD"), hasRecordedPassword: false },
   ],
   "a new secret is not drift": [
     [{ source: withPassword("one") }, { source: withPassword("rotated"), check: true }],

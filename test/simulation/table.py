@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import errno
 import json
+import re
 import shutil
 import subprocess
 from contextlib import nullcontext
@@ -75,6 +76,10 @@ class Case:
             world.host(host).service("zookeeper").stop()
         for host in event.get("edited", ()):
             world.host(host).service("zookeeper").has_drift = True
+        for name in ("z1", "z2", "z3") if "plainPassword" in event else ():
+            service = world.host(name).service("zookeeper")
+            line = re.sub(r'(?<="DB_PASSWORD":)\{.*?\}', json.dumps(event["plainPassword"]), service.deployed.line)
+            service.deployed = replace(service.deployed, line=line, facts_digest="plain")
         for host in event.get("diverged", ()):
             service = world.host(host).service("zookeeper")
             service.data = replace(service.data, is_diverged=True)
@@ -157,6 +162,7 @@ class Case:
                 for each in map(Record.parse, self.projects[name].state.splitlines())
                 if each.kind == "bundle"
             ],
+            "hasRecordedPassword": "hunter" in self.projects[name].state,
             "hasRecordedDrift": '"files":"drifted"' in self.projects[name].state,
             "archives": [f"{host.name} {each.service} {each.reason}" for host in hosts for each in host.archives],
             "fullyBackedUp": [

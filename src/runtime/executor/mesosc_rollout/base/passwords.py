@@ -3,10 +3,13 @@
 from __future__ import annotations
 
 import re
+from functools import lru_cache
 
 from .passwords_generated import FORMS, HARMLESS, PASSWORD_NAME
 
 
+# The records of most nodes have the same values.
+@lru_cache(maxsize=4096)
 def mask_passwords(text: str, name: str = "", mask: str = "(secret)") -> str:
     """Replaces the passwords in a text with the mask. `name` is the key or the file name that the text belongs to."""
     if PASSWORD_NAME.search(name) and not HARMLESS.search(text):
