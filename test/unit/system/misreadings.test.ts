@@ -137,8 +137,8 @@ test.each<[Files, RegExp]>([
 
 test("information waits until the errors are fixed", () => {
   const settings = settingsWith("logs-unpruned");
-  expect(reported(mesos(""), settings)).toEqual([expect.stringMatching(/^information/)]);
-  expect(reported(mesos("quorum = 1"), settings)).toEqual([expect.stringMatching(/^error/)]);
+  expect(reported(mesos('log_dir = "/logs"'), settings)).toEqual([expect.stringMatching(/^information/)]);
+  expect(reported(mesos('log_dir = "/logs"  quorum = 1'), settings)).toEqual([expect.stringMatching(/^error/)]);
 });
 
 describe("risky defaults are announced", () => {

@@ -74,12 +74,12 @@ describe("a step names the services that it interrupts", () => {
   });
 });
 
-test("Marathon, which exits on purpose, restarts after a second", () => {
+test("frameworks, which exit on purpose, restart after five seconds", () => {
   const delays = (parts: Parts): unknown =>
     analysisOf(cluster(parts)).checked?.frameworks.flatMap(({ members }) =>
       members.slice(0, 1).map((member) => limitsOf(member).restartDelaySeconds),
     );
-  expect(delays({})).toEqual([1, 20]);
+  expect(delays({})).toEqual([5, 5]);
   expect(delays({ marathon: "service { restart_delay = 7s }" })).toEqual([7, 5]);
 });
 

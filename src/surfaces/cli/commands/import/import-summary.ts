@@ -84,7 +84,7 @@ function printComparison({ cluster, comparison, invalidSettingNames, replacedNam
   return lines;
 }
 
-/** Daemons can have different defaults: `restart_delay = 1s or 20s`. */
+/** Daemons can have different defaults: `restart_delay = 5s or 20s`. */
 function mergeByName(settings: readonly string[]): readonly string[] {
   const byName = groupBy([...new Set(settings)].sort(), (setting) => setting.slice(0, setting.indexOf(" = ") + 3));
   return [...byName].map(([start, own]) => start + own.map((setting) => setting.slice(start.length)).join(" or "));

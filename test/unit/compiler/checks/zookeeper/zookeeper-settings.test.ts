@@ -51,7 +51,7 @@ test.each([
   ["3.8.4", "tarball", 'logback.configurationFile = "/etc/logback.xml"', []],
   ["3.8.4", "tarball", 'log4j.configuration = "file:///etc/log4j.properties"', ["setting-ineffective"]],
   ["3.7.2", "tarball", 'log4j.configuration = "file:///etc/log4j.properties"', []],
-  ["3.8.4", "kafka", "logging_level = DEBUG", ["setting-ineffective"]],
+  ["3.8.4", "kafka", "logging_level = DEBUG", []],
   ["3.7.2", "tarball", "environment { ZOO_LOG4J_PROP = DEBUG }", ["environment-reserved"]],
   ["3.7.2", "tarball", rootLogger, ["setting-ineffective"]],
   ["3.7.2", "tarball", `${rootLogger}  log4j.configuration = "file:///etc/log4j.properties"`, []],
