@@ -146,7 +146,7 @@ export const releaseCheck: readonly Part[] = [
   {
     name: "teams",
     contents: "hosts that other checkouts or versions deploy",
-    ...scenarios("previous-release stale-checkouts teams"),
+    ...scenarios("previous-release safe-defaults stale-checkouts teams"),
   },
 ];
 

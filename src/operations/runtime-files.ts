@@ -17,7 +17,7 @@ const preflight = [
 
 const rollout = [
   ...partsIn("lib", "mounts storage processes sockets addresses services packages requests tools archives logs"),
-  ...partsIn("lib", "reachability"),
+  ...partsIn("lib", "reachability user"),
   ...loadCheck,
   ...partsIn(
     "rollout",

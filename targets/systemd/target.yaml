@@ -8,6 +8,7 @@ flavours:
     files:
       - { path: "/etc/systemd/system/{service}.service", template: unit.hbs, reader: systemd }
       - { path: "/etc/systemd/system/multi-user.target.wants/{service}.service", link: "../{service}.service" }
+      - { path: "/etc/systemd/system/mesosc-{service}-user.service", template: user.hbs, reader: systemd, createsUser: true }
     switchedOff:
       - { path: "/etc/systemd/system/{service}.service", link: /dev/null }
     overrides:

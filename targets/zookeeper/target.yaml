@@ -75,6 +75,7 @@ definitions:
     - *reserved-log-size
     - *reserved-log-backups
     - { name: JAVA, instead: "jvm { home = … }" }
+  - &no-heap-dump [-XX:HeapDumpPath=/dev/null]
   - &jvmflags { variable: JVMFLAGS, last: true }
   - &local-jmx
     options: ["-Dcom.sun.management.jmxremote.local.only=${JMXLOCALONLY:-false}"]
@@ -790,10 +791,6 @@ rollout:
         unless `mesosc certs` issued the servers' certificates, check that each has its server's IP address, or set
         `ssl.quorum.allowReverseDnsLookup = true`: by default, servers no longer look up the name of a server that connects
       sources: ["apache/zookeeper@53a78e36f996: zookeeper-server/src/main/java/org/apache/zookeeper/common/X509Util.java (allowReverseDnsLookup)"]
-    - after: [user]
-      text: >-
-        before a server restarts, make the new user the owner of its `dataDir` and `dataLogDir` with `chown -R`; the
-        rollout does this automatically
   data:
     dataDir: { directory: version-2, files: [snapshot.*, "*Epoch*"] }
     dataLogDir:
@@ -1737,6 +1734,7 @@ packagings:
         - { name: JAVA, instead: "jvm { home = … }" }
         - { name: CLASSPATH }
       scriptJvmOptions: [*jvmflags, *local-jmx, *remote-jmx]
+      ownJvmWords: *no-heap-dump
       startWords:
         - -Dcom.sun.management.jmxremote.local.only=${JMXLOCALONLY}
         - -XX:+HeapDumpOnOutOfMemoryError
@@ -1838,7 +1836,9 @@ packagings:
           - ["{prefix}/bin/zkServer.sh", --config, "{ZOOCFGDIR}", start-foreground]
           - ["{prefix}/bin/zkServer.sh", start-foreground]
           - ["{prefix}/bin/zkServer.sh", start]
-        environment: { ZOOCFGDIR: "/etc/{service}/conf", ZOO_LOG_DIR: "/var/log/{service}" }
+        environment: { ZOOCFGDIR: "/etc/{service}/conf", ZOO_LOG_DIR: "/var/log/{service}", JMXLOCALONLY: "true" }
+        user: zookeeper
+        createsUser: true
         directories: *service-directories
         successStatus: [143]
       transport:
@@ -1854,6 +1854,7 @@ packagings:
         - "{prefix}/share/zookeeper/*"
         - "{prefix}/conf"
       scriptJvmOptions: *zkserver-jvm-options
+      ownJvmWords: *no-heap-dump
       heapSince: 3.5.0
       startWords:
         - -Dcom.sun.management.jmxremote.local.only=${JMXLOCALONLY:-false}
@@ -1954,6 +1955,8 @@ packagings:
           - [org.apache.zookeeper.server.quorum.QuorumPeerMain, "/etc/{service}/zookeeper.properties"]
         environment: { LOG_DIR: "/var/log/{service}", KAFKA_LOG4J_OPTS: *kafka-log4j-options }
         logVariable: [LOG_DIR, KAFKA_LOG4J_OPTS]
+        user: zookeeper
+        createsUser: true
         directories: *service-directories
         successStatus: [143]
       transport:
@@ -2035,7 +2038,10 @@ packagings:
           - [/usr/bin/zookeeper-server, start]
           - [/usr/bin/zookeeper-server, start-foreground]
           - [org.apache.zookeeper.server.quorum.QuorumPeerMain, "/etc/zookeeper{instance}/conf/zoo.cfg"]
-        environment: { ZOOCFGDIR: "/etc/zookeeper{instance}/conf", ZOO_LOG_DIR: "/var/log/zookeeper{instance}" }
+        environment:
+          ZOOCFGDIR: /etc/zookeeper{instance}/conf
+          ZOO_LOG_DIR: /var/log/zookeeper{instance}
+          JMXLOCALONLY: "true"
         user: zookeeper
         directories: [dataDir, dataLogDir, log_dir, "/var/log/zookeeper{instance}"]
         successStatus: [143]
@@ -2045,6 +2051,7 @@ packagings:
         - { by: command-line, alters: [words] }
       reservedVariables: *zkserver-reserved-variables
       scriptJvmOptions: *zkserver-jvm-options
+      ownJvmWords: *no-heap-dump
       startWords:
         - -Dcom.sun.management.jmxremote.local.only=${JMXLOCALONLY:-false}
         - -XX:+HeapDumpOnOutOfMemoryError
@@ -2101,6 +2108,7 @@ packagings:
         command: [/usr/bin/docker, compose, --file, "/etc/{service}/compose.yaml", up, --exit-code-from, zookeeper]
         otherCommands:
           - [/usr/bin/docker, compose, --file, "/etc/{service}/compose.yaml", up]
+        environment: { JMXLOCALONLY: "true" }
         needs: [docker]
         directories: [dataDir, dataLogDir]
         successStatus: [130, 143]
@@ -2115,6 +2123,7 @@ packagings:
         - { by: command-line, alters: [words] }
       reservedVariables: *zkserver-reserved-variables
       scriptJvmOptions: *zkserver-jvm-options
+      ownJvmWords: *no-heap-dump
       scriptVariables:
         - SERVICE
         - RELEASE
@@ -2181,6 +2190,8 @@ packagings:
         name: zookeeper
         description: ZooKeeper
         command: ["/etc/mesosc/{service}/start"]
+        user: zookeeper
+        createsUser: true
         directories: [dataDir, dataLogDir]
         successStatus: [143]
       contentPath: /etc/mesosc/{service}/{option}

@@ -32,6 +32,7 @@ export const offByDefault = [
   "runs-as-root",
   "state-path-differs",
   "tasks-unrestricted",
+  "user-required",
   "version-end-of-life",
   "version-unpinned",
   "version-vulnerable",

@@ -70,7 +70,7 @@ manualScenario("the Mesos starter of init", { hosts: 4, install: installClusterd
   const { checkout, edit, run, servers, lab } = reader;
   await run(`mesosc init --nodes '${network}.[1..4]' --clients ${controllerAddress} -o cluster.mesos`);
   const starter = checkout.read("cluster.mesos");
-  edit(starter.replace("JMXLOCALONLY = true", `JMXLOCALONLY = true  ${labVariable}`));
+  edit(starter.replace("packaging = tarball", `environment { ${labVariable} }  $&`));
 
   // The starter leaves the installation of ZooKeeper to its user.
   const [, zooKeeper = ""] = /^ +version += (.*)/m.exec(starter) ?? [];

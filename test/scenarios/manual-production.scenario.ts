@@ -15,7 +15,7 @@ function adaptToLab({ checkout, edit }: Reader, wanted: string): void {
     .replace("sudo = true", "user = deploy  sudo = true")
     .replace(/version += .*/, `version = ${wanted}  software { mirror = "${mirror}" }`)
     .replace("heap = 1GB", "heap = 96MB")
-    .replace("JMXLOCALONLY = true", `JMXLOCALONLY = true  ${labVariable}`);
+    .replace("packaging = tarball", `environment { ${labVariable} }  $&`);
   edit(source);
 }
 

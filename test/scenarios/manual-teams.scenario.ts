@@ -21,7 +21,7 @@ manualScenario("the manual: a team, and its deploy jobs", {}, async (reader) => 
       .replace("sudo = true", "user = deploy  sudo = true")
       .replace(/version += .*/, `version = ${version}  software { mirror = "${mirror}" }  maxClientCnxns = 60`)
       .replace("heap = 1GB", "heap = 96MB")
-      .replace("JMXLOCALONLY = true", `JMXLOCALONLY = true  ${labVariable}`),
+      .replace("packaging = tarball", `environment { ${labVariable} }  $&`),
   );
   await run(`mesosc certs; mesosc apply
 git config --global user.name Operator; git config --global user.email operator@lab.test

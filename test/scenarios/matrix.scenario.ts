@@ -52,7 +52,7 @@ async function begin(name: string, os: string, { root, repository }: System, has
   edit("os = debian12", `os = ${os}`);
   edit(/version += .*/, `version = ${version}  software { mirror = "${mirror}" }`);
   edit("heap = 1GB", "heap = 96MB");
-  edit("JMXLOCALONLY = true", `JMXLOCALONLY = true  JAVA_TOOL_OPTIONS = "${quickJava}"`);
+  edit("packaging = tarball", `environment { JAVA_TOOL_OPTIONS = "${quickJava}" }  $&`);
   const [pem, ca] = [checkout.read("secrets/certs/prod/clients/app.pem"), checkout.read("certs/prod/trust.pem")];
   configureClients(lab, { pem, ca });
   return { ...environment, servers, operator: await operate(environment, servers), edit };

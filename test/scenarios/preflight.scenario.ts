@@ -119,12 +119,12 @@ const ensembleFaults: Readonly<Record<string, Fault>> = {
     finding: "error[path-inaccessible]",
     message: /zookeeper can't read \/etc\/keys/,
   },
-  "the user can't write to the data directory": {
+  "the user can't reach the data directory": {
     host: "z3",
-    cause: "chown root: /txlog/zookeeper/version-2",
-    repair: "chown zookeeper: /txlog/zookeeper/version-2",
+    cause: "chmod 700 /txlog",
+    repair: "chmod 755 /txlog",
     finding: "error[path-inaccessible]",
-    message: /can't write to \/txlog\/zookeeper/,
+    message: /can't enter \/txlog/,
   },
   "a disk in fstab isn't mounted": {
     host: "z2",

@@ -35,7 +35,7 @@ function forLab(starter: string): string {
     .replace("sudo = true", "user = deploy  sudo = true")
     .replace(/version += .*/, `version = ${version}  software { mirror = "${mirror}" }`)
     .replace("heap = 1GB", "heap = 96MB")
-    .replace("JMXLOCALONLY = true", `JMXLOCALONLY = true  JAVA_TOOL_OPTIONS = "${quickJava}"`);
+    .replace("packaging = tarball", `environment { JAVA_TOOL_OPTIONS = "${quickJava}" }  $&`);
 }
 
 /** Runs `apply` on a terminal, answers its question, and records it for `scriptreplay`. */

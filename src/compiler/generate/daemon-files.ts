@@ -5,7 +5,7 @@
 import { inVersionRange } from "../catalog/version.ts";
 import { settingOf, type Member, type Setting } from "../model/cluster.ts";
 import { isOnCommandLine, isPassedInFile, passedText } from "../model/secret-settings.ts";
-import { serviceUser } from "../model/service-settings.ts";
+import { serviceUser } from "../model/service-user.ts";
 import { Secret, type Text } from "../../support/secret.ts";
 import { render, type View } from "../targets/render.ts";
 import type { FileFacts, Reader } from "../targets/target.ts";

@@ -1,14 +1,15 @@
-// Generates the guard: the script that prevents a service from starting without its data. All init systems run it.
+// Generates the guard: the script that prevents a service from starting without its data, and gives that data to the service's
+// user. All init systems run it.
 //
 // Each service gets a short script with its own values, which loads a shared library. The sources of both are in
 // targets/runtime/host/guard. A "view" holds the values for the script's template, already quoted for the shell.
 import { memoize } from "../../support/memoize.ts";
-import { guardPath, stateDirectoriesOf, type StateDirectory } from "../model/state-directories.ts";
+import { guardPath, normalizePath, stateDirectoriesOf, type StateDirectory } from "../model/state-directories.ts";
 import { render, type View } from "../targets/render.ts";
 import type { GuardSource } from "../targets/target.ts";
 import type { Installation } from "./installation.ts";
 import { libraryDraft } from "./library.ts";
-import { fillPath } from "./placeholders.ts";
+import { fillPath, prefixOf } from "./placeholders.ts";
 import { createDraft, draftMetadata, type Draft } from "./daemon-files.ts";
 import { Quoter } from "./quoter.ts";
 import type { Service } from "./tree.ts";
@@ -37,6 +38,8 @@ export function guardFiles(installation: Installation, service: Service, drafts:
       startCommand: quoter.quote({ text: start.replaceAll("{service}", service.name) }),
       directories: directories.map((directory, index) => createDirectoryView(directory, index, context)),
       files: directories.flatMap((directory, index) => createFileViews(directory, index, context)),
+      createsUser: service.createsUser === true,
+      takeover: createTakeoverViews(service, context),
     });
   }
 
@@ -115,6 +118,23 @@ function createFileViews({ option, files: dataPatterns }: StateDirectory, index:
     const content = quoter.quote({ text, origin: fileQuoter.origins[0] });
     return [{ kind: draft.kind, path: quotePath(index, rest, quoter), content }];
   });
+}
+
+/** The calls that hand the service's files to its user. Root needs none, and an image hands the data to its own user. */
+function createTakeoverViews(service: Service, { installation, drafts, quoter }: Context): View[] {
+  if (service.user === "root" || installation.layout.isImage === true) return [];
+  const calls = (action: string, paths: readonly string[]): View[] =>
+    [...new Set(paths)].map((path) => ({ action, path: quoter.quote({ text: path }) }));
+  const directories = service.directories.map(normalizePath);
+  const logs = calls("take_over logs", directories);
+  if (service.createsUser !== true) return logs;
+  const secrets = drafts.filter(({ secretOwner }) => secretOwner === service.user).map(({ path }) => path);
+  // The init system gives each directory to the user only after the guard has run.
+  const outermost = directories.filter((path) => !directories.some((other) => path.startsWith(`${other}/`)));
+  const parents = outermost.map((path) => path.replace(/\/[^/]*$/, ""));
+  const prefix = installation.layout.prefix === undefined ? "" : (prefixOf(installation) ?? "");
+  const entered = [...parents, prefix].filter((path) => path !== "");
+  return [...logs, ...calls("take_over secret", secrets), ...calls("require_access", entered)];
 }
 
 function formatVariable(index: number): string {

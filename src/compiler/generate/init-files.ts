@@ -23,7 +23,7 @@ import { installDirectories } from "./unit-lines.ts";
 type InitPart = "files" | "switchedOff";
 
 export function initFiles(installation: Installation, service: Service, part: InitPart): Draft[] {
-  const files = selectInitFiles(installation, part);
+  const files = selectInitFiles(installation, part).filter(({ createsUser }) => !createsUser || service.createsUser);
   if (part === "switchedOff") return draftInitFiles(installation, service, files);
   // `WantedBy` or `RequiredBy` in the `service` section takes effect only through a link, as in /etc/systemd/system/UNIT.wants.
   const links = installDirectories(installation.member).map((directory) => ({

@@ -5,7 +5,7 @@ import { defaultSearchPath, generatedEnvironmentOf } from "../model/java/java-en
 import { ignoresJavaHome } from "../model/java/java-runtime.ts";
 import { effectiveAssignments, jvmCommandLine } from "../model/java/jvm-command-line.ts";
 import { launchOf } from "../model/launch.ts";
-import { serviceUser } from "../model/service-settings.ts";
+import { serviceUser } from "../model/service-user.ts";
 import type { Installation } from "./installation.ts";
 import { fillPath } from "./placeholders.ts";
 

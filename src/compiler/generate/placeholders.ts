@@ -4,7 +4,7 @@ import { entryForVersion } from "../catalog/version.ts";
 import { membersOn, settingOf, type Cluster, type Member } from "../model/cluster.ts";
 import { launchOf } from "../model/launch.ts";
 import { instanceSuffix, layoutOf } from "../model/layout-of.ts";
-import { serviceUser } from "../model/service-settings.ts";
+import { serviceUser } from "../model/service-user.ts";
 import { installationOf, type Installation } from "./installation.ts";
 
 const placeholders = new Map<string, (installation: Installation) => string | undefined>([

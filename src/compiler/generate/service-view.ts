@@ -109,6 +109,7 @@ export function serviceView(
     userArgument: argument(service.user),
     userGroupArgument: argument(`${service.user}:`),
     switchesUser: service.user !== "root",
+    createsUser: service.createsUser === true,
     workingDirectory: service.workingDirectory === undefined ? "" : quote(quoting.path, service.workingDirectory),
     workingDirectoryArgument: service.workingDirectory === undefined ? "" : argument(service.workingDirectory),
     makesWorkingDirectory:

@@ -6,7 +6,8 @@ import { convertedKeystoreOf } from "../model/tls/converted-keystore.ts";
 import { generatedEnvironmentOf } from "../model/java/java-environment.ts";
 import { effectiveText } from "../model/member-settings.ts";
 import { isOnCommandLine } from "../model/secret-settings.ts";
-import { serviceUser, limitsOf } from "../model/service-settings.ts";
+import { limitsOf } from "../model/service-settings.ts";
+import { createsUser, serviceUser } from "../model/service-user.ts";
 import { normalizePath, stateDirectoriesOf } from "../model/state-directories.ts";
 import { joinTexts, Secret, type Text } from "../../support/secret.ts";
 import type { ArgumentFacts, LayoutFacts } from "../targets/target.ts";
@@ -51,6 +52,7 @@ export function serviceOf(installation: Installation, after: readonly string[]):
     ],
     environmentFile: facts.environmentFile === undefined ? undefined : fill(facts.environmentFile),
     user: serviceUser(member, layout),
+    ...(createsUser(member, layout) && { createsUser: true }),
     workingDirectory: facts.workingDirectory === undefined ? undefined : fill(facts.workingDirectory),
     directories: [
       ...(facts.directories ?? []).flatMap((entry) => directory(entry, installation)),

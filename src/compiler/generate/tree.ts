@@ -39,6 +39,8 @@ export interface Service extends ServiceLimits {
   /** An existing file with `KEY="value"` lines. */
   readonly environmentFile: string | undefined;
   readonly user: string;
+  /** Set if its guard creates `user` on a host that lacks it. */
+  readonly createsUser?: true | undefined;
   readonly workingDirectory: string | undefined;
   /** Created before the service starts, and owned by `user`. */
   readonly directories: readonly string[];

@@ -8,7 +8,8 @@ import { settingOf, type Member, type Setting } from "./cluster.ts";
 import { mayHide, publicStart, wordsIn } from "./java/jvm-words.ts";
 import { layoutOf } from "./layout-of.ts";
 import { isPassed } from "./secret-settings.ts";
-import { jvmArguments, serviceUser } from "./service-settings.ts";
+import { jvmArguments } from "./service-settings.ts";
+import { serviceUser } from "./service-user.ts";
 
 /** The setting's value if it is one of `wanted`; for a list, the matching item. Without `wanted`, the whole value. */
 export function wordOf(wanted: Condition["is"], { option, value, text }: Setting): string | undefined {

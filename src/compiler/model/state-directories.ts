@@ -69,5 +69,10 @@ export function guardPath(service: string): string {
 }
 
 export function runsGuard(words: readonly string[]): boolean {
-  return /^\/bin\/sh \/etc\/mesosc\/[^\s/]+-(?:guard|keystore)\.sh$/.test(words.join(" "));
+  return /^\/bin\/sh \/etc\/mesosc\/[^\s/]+-(?:guard|keystore)\.sh(?: user)?$/.test(words.join(" "));
+}
+
+/** Whether `path` is the directory itself or anything in it. Both are normalized. */
+export function isWithin(path: string, directory: string): boolean {
+  return path === directory || path.startsWith(directory === "/" ? "/" : `${directory}/`);
 }

@@ -4,7 +4,7 @@ import { meets } from "./conditions.ts";
 import { type Cluster, type Member, membersOn, settingOf } from "./cluster.ts";
 import { effectiveText } from "./member-settings.ts";
 import { layoutOf } from "./layout-of.ts";
-import { serviceUser } from "./service-settings.ts";
+import { serviceUser } from "./service-user.ts";
 
 /** The task users that may be missing on an agent's host, because neither the system nor a package creates them. */
 export function requiredTaskUsers(agent: Member, cluster: Cluster) {

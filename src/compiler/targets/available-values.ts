@@ -49,6 +49,7 @@ const serviceVariables = [
   "userArgument",
   "userGroupArgument",
   "switchesUser",
+  "createsUser",
   "workingDirectory",
   "workingDirectoryArgument",
   "makesWorkingDirectory",

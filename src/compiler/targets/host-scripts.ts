@@ -19,7 +19,7 @@ const backup = {
 /** The parts of the scripts in generated trees. After a change, even of a comment, the next rollout updates every host. */
 export const libraryParts = {
   log: ["log/log.sh"],
-  guard: ["lib/mounts.sh", "guard/guard.sh"],
+  guard: ["lib/mounts.sh", "lib/user.sh", "guard/guard.sh"],
   zookeeperBackup: [...backup.before, ...backup.daemons.zookeeper, ...backup.after],
   masterBackup: [...backup.before, ...backup.daemons["mesos-master"], ...backup.after],
 };

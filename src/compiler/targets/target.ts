@@ -424,6 +424,8 @@ export interface InitFile
   readonly link?: string;
   /** The file is a script with no values other than the service's name, so a snapshot omits its content. */
   readonly isLibrary?: boolean;
+  /** Write the file only for a service that creates its own user. */
+  readonly createsUser?: true;
   /** Write the file only if the platform also has this init system. */
   readonly when?: NonEmptyString;
 }

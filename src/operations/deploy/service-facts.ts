@@ -10,7 +10,7 @@ import { stateDirectoriesOf } from "../../compiler/model/state-directories.ts";
 import { findEnabled, tlsVariablesOf } from "../../compiler/model/tls/libprocess-tls.ts";
 import { effectiveText } from "../../compiler/model/member-settings.ts";
 import { healthOf } from "../../compiler/model/health.ts";
-import { serviceUser } from "../../compiler/model/service-settings.ts";
+import { serviceUser } from "../../compiler/model/service-user.ts";
 import { portsOf } from "../../compiler/model/network/ports.ts";
 import type { Text } from "../../support/secret.ts";
 import { endpointOf, type HealthEndpoint } from "../../compiler/generate/endpoint.ts";

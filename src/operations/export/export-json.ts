@@ -11,7 +11,8 @@ import {
   type Node,
 } from "../../compiler/model/cluster.ts";
 import { layoutOf } from "../../compiler/model/layout-of.ts";
-import { jvmArguments, limitsOf, serviceUser } from "../../compiler/model/service-settings.ts";
+import { jvmArguments, limitsOf } from "../../compiler/model/service-settings.ts";
+import { serviceUser } from "../../compiler/model/service-user.ts";
 import type { ServiceLimits } from "../../compiler/targets/service-limits.ts";
 import { clientRecords } from "../../compiler/record/client-records.ts";
 import type { ClientRecord } from "../../compiler/record/record.ts";

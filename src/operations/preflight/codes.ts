@@ -286,7 +286,7 @@ export const userMissing = declare<Words>({
   code: "user-missing",
   severity: "error",
   title: "missing service user",
-  why: `The init system can't start a service whose user doesn't exist; systemd reports status 217/USER. Packages create their own user, but tarballs don't. With \`install = true\`, a rollout creates the user.`,
+  why: `The init system can't start a service whose user doesn't exist; systemd reports status 217/USER. Packages create their own user. Without a package, ZooKeeper's service creates the user \`zookeeper\` when it starts. Any other user must exist, unless the cluster has \`install = true\`, with which a rollout creates it.`,
   bad: `
 ensemble main on m[1..3] { user = zookeper }`,
   good: ["zookeper", "zookeeper"],

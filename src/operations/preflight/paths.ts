@@ -40,15 +40,21 @@ import { writtenSpan } from "./software.ts";
 
 export function userRequirements(context: ServiceContext): ServiceRequirement[] {
   const { cluster, member, deployed, deployedCluster } = context;
-  const { user } = context.service;
+  const { user, createsUser } = context.service;
   const exists = (name: string) => ({ test: "user", arguments: [name], claim: `the user ${name} exists` });
   const remedy = `install the package that creates it, or run \`useradd --system ${user}\``;
   const missing = softwareFailure(userMissing, "error", `the user ${user} doesn't exist`, remedy);
-  const userRequirement = {
-    ...exists(user),
-    failures: { missing: { ...missing, installs: { user } } },
-    span: writtenSpan(member.userOrigin, member),
-  };
+  const span = writtenSpan(member.userOrigin, member);
+  const problem = `the user ${user} doesn't exist, and the service can't create it without \`useradd\``;
+  const userRequirement: ServiceRequirement = createsUser
+    ? {
+        test: "user",
+        arguments: [user, "created"],
+        claim: `the user ${user} exists or can be created`,
+        failures: { missing: softwareFailure(userMissing, "error", problem, "create the user, or install `useradd`") },
+        span,
+      }
+    : { ...exists(user), failures: { missing: { ...missing, installs: { user } } }, span };
   const ofTasks = requiredTaskUsers(member, cluster).map(({ name, member: framework, option }) => {
     const message = `${roleTitle(framework.role)} runs tasks as ${name}, a user that doesn't exist`;
     // A cluster can run like this, because each task can choose its own user.
@@ -274,7 +280,8 @@ function writable(
 export const lowSpace = { percent: 5, megabytes: 5000 };
 
 /** For ZooKeeper, `base` is the value of `dataDir`, such as /var/lib/zookeeper, and `below` is /version-2. */
-function stateRequirements({ base, below, setting }: StateDirectory, context: ServiceContext): ServiceRequirement[] {
+function stateRequirements(directory: StateDirectory, context: ServiceContext): ServiceRequirement[] {
+  const { base, below, setting, files } = directory;
   const { member, service, deployed } = context;
   const path = base + below;
   const span = settingSpan(setting, member.role);
@@ -291,13 +298,11 @@ function stateRequirements({ base, below, setting }: StateDirectory, context: Se
     low: failure(diskFull, "warning", `the file system of ${base} has only {detail} free`, enlarge),
   };
   const limits = [String(lowSpace.percent), String(lowSpace.megabytes)];
-  // The rollout gives the data to a new user.
-  const changesUser = deployed?.user !== undefined && deployed.user !== service.user;
-  const creator = changesUser || service.directories.includes(path) ? "root" : "root-if-empty";
+  // The start guard gives the data files to the service's user.
+  const creator = files.length > 0 || service.directories.includes(path) ? "root" : "root-if-empty";
   return [
     { test: "mount", arguments: [path], claim: `the disk of ${base} is mounted`, failures: { missing: mount }, span },
     { test: "space", arguments: [path, service.user, ...limits], claim: `${base} has space`, failures: space, span },
-    // Unwritable data is an error only if the service is deployed with the same user, so that the rollout changes no owner.
     writable({ path, span, isCertain: deployed?.user === service.user }, creator, context),
   ];
 }

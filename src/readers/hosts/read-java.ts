@@ -176,7 +176,12 @@ function readScriptVariables({
   for (const addedByScript of layout.startWords ?? []) {
     const [, prefix = "", variable] = propertyFromVariable.exec(addedByScript) ?? [];
     const actual = javaCommand.findLast((word) => word.startsWith(prefix));
-    if (variable === undefined || actual === undefined || actual.includes(unknownMarker)) continue;
+    if (variable === undefined) continue;
+    // Java runs without the property, so the script's default, such as remote JMX, isn't a setting to keep.
+    const generated = layout.service.environment?.[variable];
+    if (actual === undefined && generated !== undefined && javaCommand.some(isJava) && !environment.has(variable))
+      environment.set(variable, generated);
+    if (actual === undefined || actual.includes(unknownMarker)) continue;
     const isDefault = actual === expandText(addedByScript, files, []);
     if (!isDefault) environment.set(variable, actual.slice(prefix.length));
   }

@@ -11,7 +11,7 @@ import { readJob } from "../../helpers/upstart/job.ts";
 /** Compiles a cluster with the node z1, and returns the directory with its files. */
 async function compiled(roles: string, system = "os = debian12"): Promise<string> {
   const text = `cluster c { ${system} }\nnode z1 at 192.0.2.1\n${roles}`;
-  const result = await compile({ source: { text } });
+  const result = await compile({ source: { text }, environment: { TOKEN: "7hNq2xVb9s" } });
   expect(result.diagnostics.filter(({ severity }) => severity === "error")).toEqual([]);
   const out = temporaryFolder();
   await result.write(out);
@@ -82,6 +82,54 @@ describe.skipIf(!isPossible).each(["dash", "bash"])("under %s", (shell) => {
       "zookeeper: a rollout has stopped it until it gets its new files.",
       "started",
     ]);
+  });
+
+  describe("a tarball that has run as root", () => {
+    const tarball = `ensemble main on z1 {
+      packaging = tarball  version = 3.9.7  dataDir = "/srv/zk/data"  log_dir = "/srv/logs"
+      environment { TOKEN = secret("env:TOKEN") }
+    }`;
+    const asRoot = `userdel --force zookeeper 2>/dev/null || true; rm -rf /var/log/zookeeper
+      mkdir -p /srv/zk/data/version-2 /srv/logs /srv/other; write /srv/zk/data; touch /srv/other/file
+      cd /srv/zk/data; owners() { stat -c %U "$@" | xargs; }`;
+    const onFormerHost = (commands: string): Promise<readonly string[]> => lines(tarball, `${asRoot}\n${commands}`);
+
+    test("gets its user, who takes over only the data, the logs and the files with secrets", async () => {
+      const commands = `touch kafka /srv/logs/zookeeper.log /srv/logs/mesos-master.INFO; ln -s /srv/other version-2/link
+        start; owners version-2 version-2/* /srv/logs/zookeeper.log /etc/zookeeper/conf/zookeeper-env.sh
+        owners kafka /srv/other /srv/other/file /srv/logs/mesos-master.INFO /etc/zookeeper/conf/zoo.cfg`;
+      expect(await onFormerHost(commands)).toEqual([
+        "started",
+        Array(7).fill("zookeeper").join(" "),
+        Array(5).fill("root").join(" "),
+      ]);
+    });
+
+    test("takes over the files that are left at a later start, but no hard link", async () => {
+      const commands = `start; chown root version-2/log.1; ln /srv/other/file version-2/log.2; start; owners version-2/log.*`;
+      expect(await onFormerHost(commands)).toEqual(["started", "started", "zookeeper root"]);
+    });
+
+    test.each([
+      ["root", "zookeeper"],
+      ["nobody", "root"],
+    ])("behind a link that %s owns, the data belongs to %s", async (maker, owner) => {
+      const commands = `start; rm -r version-2; ln -s /srv/other version-2; chown -h ${maker} version-2; start
+        owners /srv/other/file`;
+      expect(await onFormerHost(commands)).toEqual(["started", "started", owner]);
+    });
+
+    test("names a directory above the data that is closed to the user", async () => {
+      expect(await onFormerHost("chmod 700 . /srv/zk; start; chmod 711 /srv/zk; start")).toEqual([
+        "zookeeper: the user zookeeper can't enter /srv/zk.",
+        "started",
+      ]);
+    });
+
+    test("with the argument `user`, only creates the user", async () => {
+      const commands = "$shell /etc/mesosc/zookeeper-guard.sh user; id -nu zookeeper; owners version-2";
+      expect(await onFormerHost(commands)).toEqual(["zookeeper", "root"]);
+    });
   });
 
   test("a service that is out of service doesn't start", async () => {

@@ -16,8 +16,7 @@ function risksOf(source: string): readonly string[] {
   const { cluster, diagnostics } = analysisOf(source, { settings: noSettings, withoutSecrets: true });
   const risks = new Set<string>(diagnostics.map(({ code }) => code.code).filter((code) => unsafe.includes(code)));
   if (cluster === undefined) return [];
-  for (const { user, node } of cluster.ensembles.flatMap(({ members }) => members)) {
-    if (user === "root") risks.add("runs-as-root");
+  for (const { node } of cluster.ensembles.flatMap(({ members }) => members)) {
     const admitsOperators = ownPortsOn(cluster, node).some(
       ({ serves, sources }) => serves === "sessions" && sources.some(({ client }) => client?.name === "operators"),
     );
@@ -29,9 +28,9 @@ function risksOf(source: string): readonly string[] {
 test("an unsafe example is detected", () => {
   const source = `cluster c { os = debian13  firewall = nftables }
 node z[1..3] at 10.0.0.[1..3]
-ensemble main on z* { packaging = tarball }
+ensemble main on z* { packaging = tarball  version = 3.8.0  user = root }
 client solr at 10.30.0.0/24`;
-  expect(risksOf(source)).toEqual([...unsafe, "the firewall blocks status"]);
+  expect(risksOf(source)).toEqual(["runs-as-root", "version-vulnerable", "the firewall blocks status"]);
 });
 
 test("the examples in the documentation and on the website are safe", () => {

@@ -34,7 +34,10 @@ const zookeeper: Service = {
   environment: [
     { name: "ZOOCFGDIR", value: "/etc/zookeeper/conf" },
     { name: "ZOO_LOG_DIR", value: "/var/log/zookeeper" },
+    { name: "JMXLOCALONLY", value: "true" },
   ],
+  user: "zookeeper",
+  createsUser: true,
   directories: ["/var/lib/zookeeper", "/var/log/zookeeper"],
   logDirectories: ["/var/log/zookeeper"],
   stateDirectories: ["/var/lib/zookeeper/version-2"],
@@ -128,6 +131,7 @@ const daemons: readonly Daemon[] = [
         ...zookeeper,
         command: ["/usr/share/zookeeper/bin/zkServer.sh", "start-foreground", "/etc/zookeeper/conf/zoo.cfg"],
         environment: [{ name: "JMXLOCALONLY", value: "true" }],
+        createsUser: undefined,
         user: "zookeeper",
       },
     ],
@@ -377,6 +381,9 @@ describe.each(Object.entries(inits))("on %s", (os, { init, enabled, disabled }) 
       ),
       ...(daemon.services.some((each) => each.stateDirectories) ? ["0644 root /etc/mesosc/lib/guard.sh"] : []),
       ...(init === "systemd" ? [] : ["0644 root /etc/mesosc/lib/log.sh"]),
+      ...daemon.services.flatMap(({ name, createsUser }) =>
+        createsUser && init === "systemd" ? [`0644 root /etc/systemd/system/mesosc-${name}-user.service`] : [],
+      ),
       ...(init === "sysv" ? ["0644 root /etc/mesosc/lib/sysv.sh"] : []),
       ...daemon.disabled.flatMap(disabled),
     ];

@@ -7,7 +7,7 @@ import { applies } from "../../model/conditions.ts";
 import { layoutOf } from "../../model/layout-of.ts";
 import { optionsWith } from "../../model/option-relations.ts";
 import { roleTitle } from "../../model/role-title.ts";
-import { serviceUser } from "../../model/service-settings.ts";
+import { serviceUser } from "../../model/service-user.ts";
 import { settingSpan } from "../../model/spans.ts";
 import type { RecordValue, ServiceRecord } from "../../record/record.ts";
 import { defaultOf, isSecret, optionValue, printRecordValue } from "../../record/value.ts";

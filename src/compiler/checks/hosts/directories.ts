@@ -1,7 +1,7 @@
 // The directories of services and of the operating system, and how to compare their paths.
 import { settingOf, type Member, type Setting } from "../../model/cluster.ts";
 import { effectiveText } from "../../model/member-settings.ts";
-import { normalizePath } from "../../model/state-directories.ts";
+import { isWithin, normalizePath } from "../../model/state-directories.ts";
 
 export interface ServiceDirectory {
   readonly member: Member;
@@ -53,9 +53,4 @@ const volatileDirectories: Readonly<Record<string, string>> = {
 export function volatileDirectoryOf(path: string): { readonly directory: string; readonly reason: string } | undefined {
   const found = Object.entries(volatileDirectories).find(([directory]) => isWithin(path, directory));
   return found && { directory: found[0], reason: found[1] };
-}
-
-/** Whether `path` is the directory itself or anything in it. Both are normalized. */
-export function isWithin(path: string, directory: string): boolean {
-  return path === directory || path.startsWith(directory === "/" ? "/" : `${directory}/`);
 }

@@ -3,10 +3,10 @@ import { inVersionRange } from "../../catalog/version.ts";
 import { type Cluster, type Member, type Setting, membersOn } from "../../model/cluster.ts";
 import { roleTitle } from "../../model/role-title.ts";
 import { declareCheck } from "../check.ts";
-import { isSystemDirectory, isWithin } from "./directories.ts";
+import { isSystemDirectory } from "./directories.ts";
+import { isWithin, normalizePath } from "../../model/state-directories.ts";
 import { writtenSettings } from "../../model/member-settings.ts";
 import { keysWith } from "../../model/option-relations.ts";
-import { normalizePath } from "../../model/state-directories.ts";
 import { writtenKey } from "../../model/spans.ts";
 
 export default declareCheck({

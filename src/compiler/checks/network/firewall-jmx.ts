@@ -4,7 +4,6 @@
 // set. Without a registry port, JMX still listens on a random port, which accepts remote clients if `local.only` is false.
 import { advise, assignment, helpText, type Help } from "../../diagnostics/advice.ts";
 import { replaceText, type Fix } from "../../diagnostics/code.ts";
-import { addItem } from "../../syntax/edits.ts";
 import { spanText } from "../../text/source.ts";
 import type { Member } from "../../model/cluster.ts";
 import { isNameSet, mayHideProperty } from "../../model/option-values.ts";
@@ -18,10 +17,8 @@ import { portsOf, rmiPortProperty } from "../../model/network/ports.ts";
 import { roleTitle } from "../../model/role-title.ts";
 import { firstOfEach } from "../../../support/group-by.ts";
 import { declareCheck, type Finding } from "../check.ts";
-import { addSetting } from "../fixes.ts";
 
 const registryProperty = "com.sun.management.jmxremote.port";
-const localOnlySetting = "environment { JMXLOCALONLY = true }";
 
 export default declareCheck({
   code: "firewall-jmx",
@@ -32,15 +29,15 @@ export default declareCheck({
   title: "random JMX port",
   why: `The firewall restricts only the ports that mesosc can determine, and leaves all others open. JMX accepts its connections on a random port of every address, usually without authentication, and lets a client control the JVM. Unless a JMX port is set, the client also needs a random object ID, which the JVM publishes only on its host.
 
-ZooKeeper's start script enables this by default, except in Debian's package. With a JMX port, only the registry listens on that port, unless \`${rmiPortProperty}\` is set too. A firewall that you manage yourself then blocks monitoring, or leaves the second port open, so this case is reported even without \`firewall\`. mesosc changes neither by itself, because that restarts the service.`,
+mesosc restricts ZooKeeper's JMX to local connections, unless the cluster file changes \`JMXLOCALONLY\` or sets a JMX port. With a JMX port, only the registry listens on that port, unless \`${rmiPortProperty}\` is set too. A firewall that you manage yourself then blocks monitoring, or leaves the second port open, so this case is reported even without \`firewall\`.`,
   complete: true,
   bad: `
 cluster prod { firewall = nftables }
 node zk[1..3] at 10.0.0.[1..3]
 client kafka at 10.30.0.0/24
-ensemble main on zk* { packaging = tarball }
+ensemble main on zk* { environment { JMXLOCALONLY = false } }
 ^^^^^^^^^^^^^ accepts JMX connections from any host`,
-  good: ["packaging = tarball", "packaging = tarball  environment { JMXLOCALONLY = true }"],
+  good: ["= false", "= true"],
   *run(cluster) {
     const members = cluster.roles.flatMap((role) => {
       const behindFirewall = role.target.java.length > 0 ? role.members.filter(({ node }) => node.firewall) : [];
@@ -86,16 +83,10 @@ function rmiPortHelp(member: Member, port: number): string {
   return `add "-D${rmiPortProperty}=${port}" to \`${variable ?? "jvm { options }"}\``;
 }
 
-function localOnlyFix({ role, environment, unsetVariables }: Member): Fix | undefined {
-  // The user has written `JMXLOCALONLY = unset`, which a second setting would contradict.
-  if (unsetVariables.has("JMXLOCALONLY")) return undefined;
+function localOnlyFix({ environment }: Member): Fix | undefined {
   const own = environment.find(({ name }) => name === "JMXLOCALONLY");
-  if (own === undefined) {
-    const fix = addSetting(role, localOnlySetting);
-    const section = role.syntax.block?.items.find((item) => "key" in item && item.key?.text === "environment");
-    if (section === undefined) return fix;
-    return section.kind === "section" ? { ...fix, edits: [addItem(section, "JMXLOCALONLY = true")] } : undefined;
-  }
+  // The cluster file has `JMXLOCALONLY = unset`.
+  if (own === undefined) return undefined;
   // Other settings may use the same `let`.
   const { origin, keySpan } = own;
   if (origin.kind !== "written" || origin.span.source !== keySpan.source) return undefined;

@@ -1,13 +1,11 @@
 // port-privileged: a port below 1024 for a service that doesn't run as root.
 import { advise, assignment, either, forClusterFiles } from "../../diagnostics/advice.ts";
 import { layoutOf } from "../../model/layout-of.ts";
-import { portsOf } from "../../model/network/ports.ts";
+import { firstUnprivilegedPort, portsOf } from "../../model/network/ports.ts";
 import { roleTitle } from "../../model/role-title.ts";
-import { serviceUser } from "../../model/service-settings.ts";
+import { serviceUser } from "../../model/service-user.ts";
 import { declareRoleCheck } from "../check.ts";
 import { spell } from "../../diagnostics/spell.ts";
-
-const firstUnprivilegedPort = 1024;
 
 export default declareRoleCheck({
   code: "port-privileged",

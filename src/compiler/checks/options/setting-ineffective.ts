@@ -1,5 +1,5 @@
 // setting-ineffective: a setting that the daemon accepts but ignores.
-import { advise, assignment, removeUnderlined } from "../../diagnostics/advice.ts";
+import { advise, assignment, removeUnderlined, removal } from "../../diagnostics/advice.ts";
 import {
   assignmentsIn,
   describeSource,
@@ -9,7 +9,7 @@ import {
   variablesIn,
   type JvmAssignment,
 } from "../../model/java/jvm-command-line.ts";
-import { serviceUser } from "../../model/service-settings.ts";
+import { serviceUser } from "../../model/service-user.ts";
 import { memberTitle } from "../../model/role-title.ts";
 import type { Member, Role } from "../../model/cluster.ts";
 import { defaultLaunch, launchNames, launchOf, launchPackaging, launchSetting } from "../../model/launch.ts";
@@ -21,7 +21,6 @@ import { firstOfEach } from "../../../support/group-by.ts";
 import { wordsOf } from "../../model/member-settings.ts";
 import { applies, meets } from "../../model/conditions.ts";
 import { listOf } from "../../catalog/condition.ts";
-import { removal } from "../../diagnostics/advice.ts";
 import { settingSpan, wordSpan, writtenKey } from "../../model/spans.ts";
 import { existingFilesAt, isImplicit, spell } from "../../diagnostics/spell.ts";
 import { unlessSetByJvm } from "../unseen-jvm-flags.ts";

@@ -117,7 +117,8 @@ function scriptOptions({ options = [], variable }: ScriptJvmOptions, member: Mem
     const [, name = variable, fallback = ""] = reference.exec(option) ?? [];
     const own = variableOf(member, name);
     // The cluster file's value comes first, then that in the generated service, and then the default after `:-`.
-    const value = own?.text ?? layoutOf(member)?.service.environment?.[name ?? ""] ?? fallback;
+    const generated = member.unsetVariables.has(name ?? "") ? undefined : layoutOf(member)?.service.environment;
+    const value = own?.text ?? generated?.[name ?? ""] ?? fallback;
     const word = withValue(option, value);
     if (own === undefined) return { word, key: undefined, span: undefined, variable: name };
     return { word, key: own.name, span: own.keySpan };

@@ -134,3 +134,6 @@ function effectiveProperty(member: Member, name: string): { text: string; span: 
 function portOfServer(member: Member, key: string): number | undefined {
   return key === "peerPort" || key === "electionPort" ? serverOf(member)?.[key] : undefined;
 }
+
+/** On Linux, a lower port requires root or a capability. */
+export const firstUnprivilegedPort = 1024;

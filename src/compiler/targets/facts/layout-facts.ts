@@ -132,6 +132,8 @@ export interface ServiceFacts {
    * @expects a user name such as "marathon"
    */
   readonly user?: string;
+  /** No package creates `user`, so the start guard does. Only a daemon with `stateDirectories` has a guard. */
+  readonly createsUser?: true;
   readonly workingDirectory?: PlainPath;
   /** Directories to create before the service starts, owned by its user: paths, or options that contain one. */
   readonly directories?: Distinct<DirectoryOrOption>;

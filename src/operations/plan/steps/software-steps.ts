@@ -3,6 +3,8 @@
 //
 // Most software is installed in a step before all others. But a package can restart its running service, so on a host in use, the
 // daemon is installed at the node's turn: within the step that restarts or starts the service on that node.
+import { layoutOf } from "../../../compiler/model/layout-of.ts";
+import { createsUser } from "../../../compiler/model/service-user.ts";
 import type { Cluster, Member } from "../../../compiler/model/cluster.ts";
 import { daemonSoftware } from "../../../compiler/model/software.ts";
 import { groupBy } from "../../../support/group-by.ts";
@@ -43,12 +45,15 @@ function installationOf(change: PlannedChange, member: Member, isInUse: boolean)
   const { packages, command, tarball } = daemonSoftware(member);
   // `command` is the role's own installation command from `software { … }`. It isn't shown, because it can contain a password.
   const daemon = command === "" ? packages : [`${service.name} with its command`, ...packages];
+  const layout = layoutOf(member);
+  const isProvidedByService = layout !== undefined && createsUser(member, layout);
+  const needsUser = !isProvidedByService && ![undefined, "root", previous?.user].includes(service.user);
   const early = [
     // Java is installed only for a new service, since a deployed one already runs with it.
     previous === undefined ? javaPackageOf(member) : undefined,
     ...(isInUse ? [] : daemon),
     tarball?.title,
-    [undefined, "root", previous?.user].includes(service.user) ? undefined : `the user ${service.user}`,
+    needsUser ? `the user ${service.user}` : undefined,
   ].filter((name) => name !== undefined);
   // In an upgrade, only a package whose name has the planned version counts. Any other would install the newest version.
   const isProvided = tarball !== undefined || hasPackageSource(member, changesVersion(change));

@@ -43,12 +43,16 @@ export function withoutContainer(
   const ofImage = variablesOfImage(inside);
   const packaged = target.packagings[imageFacts?.packaging ?? ""]?.find((each) => inVersionRange(each, inside.version));
   const layout = packaged ?? daemon.layout;
+  // Kafka's start script has local JMX without a variable. In the image that replaces it, the same behavior takes one.
+  const replacing = Object.entries(layout.service.environment ?? {}).filter(
+    ([name]) => daemon.layout.service.environment?.[name] === undefined,
+  );
   return {
     ...daemon,
     layout,
     service: service.name === "" ? layout.service.name : service.name,
     options,
-    environment: new Map([...daemon.environment].filter(([name]) => !ofImage.names.includes(name))),
+    environment: new Map([...replacing, ...daemon.environment].filter(([name]) => !ofImage.names.includes(name))),
     importIssues: [
       ...daemon.importIssues.map((each) => ({ ...each, file: fileOnHost(each.file, inside) })),
       ...(service.importIssues ?? []),
@@ -63,7 +67,7 @@ export function withoutContainer(
       ignoredVariables(inside),
     ],
     // A user in the container isn't one of the host's users. `--user` is among the lost settings.
-    user: "root",
+    user: undefined,
     prefix: undefined,
     container: {
       image,

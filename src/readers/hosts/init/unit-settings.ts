@@ -44,6 +44,9 @@ const equivalentValues = new Map(
 const systemUnit =
   /^(?:(?:network|network-online|remote-fs|local-fs|multi-user|basic|nss-lookup|time-sync|syslog)\.target|(?:docker|syslog)\.(?:service|socket))$/;
 
+/** The generated unit that creates a service's user. */
+const userUnit = /^mesosc-.+-user\.service$/;
+
 export interface UnitFacts {
   readonly user: string | undefined;
   /** Units that start at boot anyway: `zookeeper.service`. */
@@ -71,7 +74,8 @@ function isUnderstood(name: string, value: string, { user, enabled }: UnitFacts)
   const units = value.split(/\s+/);
   // Generated services restart until their dependencies are up. Mounts are different: a service would start without its data.
   if (name === "After") return !units.some((unit) => /\.(?:mount|automount|device)$/.test(unit));
-  if (name === "Wants") return units.every((unit) => systemUnit.test(unit) || enabled.includes(unit));
+  if (name === "Wants")
+    return units.every((unit) => systemUnit.test(unit) || userUnit.test(unit) || enabled.includes(unit));
   if (name === "Requires") return units.every((unit) => systemUnit.test(unit));
   if (name === "Group") return value === user;
   if (/^(?:Memory|CPU|IO|Tasks)/.test(name)) return value === "infinity";

@@ -57,7 +57,9 @@ export function* findDeployment(
   if (platformHasInit && init !== member.init.name) yield ["init", toWordOrString(init)];
   const defaultPrefix = entryForVersion(layout.prefix ?? [], version)?.path.replaceAll("{release}", version);
   if (prefix !== undefined && prefix !== defaultPrefix) yield ["prefix", toWordOrString(prefix)];
-  if (user !== undefined && user !== (layout.service.user ?? "root")) yield ["user", toWordOrString(user)];
+  // A default user that no package creates doesn't apply to every service (`user-required`).
+  const defaultUser = layout.service.createsUser === true ? undefined : (layout.service.user ?? "root");
+  if (user !== undefined && user !== defaultUser) yield ["user", toWordOrString(user)];
   const home = javaHomeOf(daemon);
   if (home !== undefined) yield ["jvm home", toWordOrString(home)];
   yield* launchSettings(daemon);

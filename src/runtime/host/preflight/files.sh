@@ -4,10 +4,16 @@
 # and `limited`, which runs a command with a timeout. After `become_exactly USER`, `user_test` runs `test` as that user.
 # A test that calls `needs_root`, or that reports nothing, is `unknown`.
 
-# user NAME: missing
+# user NAME [created]: missing
+#
+# With `created`, the service creates a missing user, which requires useradd.
 test_user() {
   # `id` can't tell a missing user from a directory service that is down, but neither can the init system.
-  if limited id -u -- "$1" >/dev/null; then outcome ok; elif [ $? = 1 ]; then outcome missing; fi
+  if limited id -u -- "$1" >/dev/null; then outcome ok
+  elif [ $? != 1 ]; then return
+  elif [ -n "$2" ] && has_command useradd; then outcome ok
+  else outcome missing
+  fi
 }
 
 # login ID: taken NAME
@@ -20,7 +26,7 @@ test_login() {
   if [[ -z $entry || $entry == */nologin || $entry == */false ]]; then outcome ok; else outcome taken "${entry%%:*}"; fi
 }
 
-# access PATH USER read|execute|enter: missing, denied, no-user
+# access PATH USER read|execute|enter: missing, denied
 test_access() {
   require_path "$1" && become_exactly "$2" || return
   if [ "$3" = execute ]; then user_test -f "$1" -a -x "$1"
@@ -50,7 +56,7 @@ nearest_existing() {
   printf %s "${path:-/}"
 }
 
-# directory PATH USER CREATOR: not-directory PATH, read-only, closed PATH, unwritable PATH, no-user
+# directory PATH USER CREATOR: not-directory PATH, read-only, closed PATH, unwritable PATH
 #
 # The user must be able to write to the directory once it exists. If CREATOR is `root`, root creates it and makes the user its
 # owner. With `root-if-empty`, root does that only if it has no files. With `user`, the user creates it.

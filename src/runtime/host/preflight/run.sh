@@ -88,16 +88,15 @@ has_command() {
 
 # Prepares `as_user` for a user name or ID. `su` and `runuser` would open a session, which can create files and start services.
 #
-#   0   commands run as that user
-#   1   the user doesn't exist, and commands run as the current user
-#   2   switching to the user requires root, and commands run as the current user
+# A missing user will be created, so an ID that owns nothing stands in for it. If switching to the user requires root, this fails,
+# and commands run as the current user.
 become() {
   local uid groups
   switch=()
   if [ "$1" = root ] && [ $EUID = 0 ]; then return 0; fi
-  if uid=$(id -u -- "$1"); then groups=$(id -G -- "$1"); elif [[ $1 =~ ^[0-9]+$ ]]; then uid=$1 groups=$1; else return 1; fi
+  if uid=$(id -u -- "$1"); then groups=$(id -G -- "$1"); elif [[ $1 =~ ^[0-9]+$ ]]; then uid=$1 groups=$1; else uid=65533 groups=65533; fi
   [ "$uid" != $EUID ] || return 0
-  [ -n "$can_switch" ] || return 2
+  [ -n "$can_switch" ] || return
   switch=(chroot "--userspec=$uid:${groups%% *}" "--groups=${groups// /,}" /)
 }
 
@@ -116,14 +115,10 @@ user_test() {
   if [ ${#switch[@]} = 0 ]; then test "$@"; else as_user /bin/sh -c 'test "$@"' sh "$@"; fi
 }
 
-# `become`, for a test that makes sense only as that user. If it fails, it has reported the outcome: `no-user`, or unknown.
+# `become`, for a test that makes sense only as that user. If it fails, it has reported the outcome `unknown`.
 become_exactly() {
-  become "$1"
-  case $? in
-    0) return 0 ;;
-    1) outcome no-user ;;
-    *) if [ $EUID = 0 ]; then outcome unknown "can't switch to the user $1"; else needs_root; fi ;;
-  esac
+  become "$1" && return
+  if [ $EUID = 0 ]; then outcome unknown "can't switch to the user $1"; else needs_root; fi
   return 1
 }
 

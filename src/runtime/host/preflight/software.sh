@@ -37,7 +37,7 @@ compare_version() {
   fi
 }
 
-# command USER SEARCH_PATH COMMAND...: missing, failed MESSAGE, no-user
+# command USER SEARCH_PATH COMMAND...: missing, failed MESSAGE
 test_command() {
   local output executable
   executable=$(find_executable "$3" "$2") || { outcome missing; return; }
@@ -140,7 +140,7 @@ java_release() {
   grep -hs -m 1 '^JAVA_VERSION="' "$java/release" || grep -hs -m 1 '^JAVA_VERSION="' "${java%/jre}/release"
 }
 
-# class_path USER CLASS_FILE ENTRY...: empty, no-class, no-jar PATH, no-user
+# class_path USER CLASS_FILE ENTRY...: empty, no-class, no-jar PATH
 test_class_path() {
   local entry jar jars=() readable=() has_class=""
   become_exactly "$1" || return

@@ -271,15 +271,6 @@ recall_identity() {
   cp -aT --remove-destination "$work/identity" "$identity_file"
 }
 
-print_user() {
-  printf '%s\n' "${user-}"
-}
-
-# An imported daemon may have run as any user since the import.
-changes_user() {
-  if has_predecessor; then [ "${user-}" != root ]; else [ "$(with_deployed_variables print_user)" != "${user-}" ]; fi
-}
-
 # Stops services that their packages started. On a new host, they would join this cluster with the packages' settings.
 stop_others() {
   # $switched_off has the package's other services, which must not run here. $services has all services of this node.
@@ -306,8 +297,6 @@ restart_cleanly() {
   reload_and_stop
   since=$(log_position)
   if ! is_port_freed_within 5; then outcome="Its $(describe_port_holder), which is not part of the service."; return 1; fi
-  # A removal deletes the stored variables, so `changes_user` can't detect that kept data belongs to a different user.
-  if { changes_user || [ "${fresh-}" = kept ]; } && ! chown_data; then outcome="The owner of its data could not be changed to $user."; return 1; fi
   reason=$(start_or_explain) || { outcome="It could not be started.${reason:+ $reason}"; return 1; }
 }
 

@@ -105,6 +105,10 @@ undo_empty_data_dir() {
   [ ! -d "$aside" ] || { discard_data_dir "$@" && mv -T "$aside" "$2"; }
 }
 
+print_user() {
+  printf '%s\n' "${user-}"
+}
+
 chown_data_dir() {
   [ ! -d "$2" ] || chown -R -- "$user:$(id -g -- "$user")" "$2"
 }

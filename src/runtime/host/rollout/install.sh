@@ -205,13 +205,6 @@ with_install_log() {
   return 1
 }
 
-create_user() {
-  local group=--user-group
-  ! id -u -- "$1" >/dev/null 2>&1 || return 0
-  ! getent group -- "$1" >/dev/null || group=--gid=$1
-  useradd --system "$group" --no-create-home --home-dir /nonexistent --shell /bin/false -- "$1"
-}
-
 # install_tarball PREFIX SHA512 FILE. The directory appears complete or not at all, and never replaces another one.
 install_tarball() {
   local partial=${1%/*}/.${1##*/}.mesosc

@@ -78,8 +78,9 @@ roll_back() {
     explain "The rollback has failed. The previous files are in $records/$work/former.tar" "$problem"
     return 2
   fi
-  # If the change gave the data to a new user, the previous user gets it back. For a predecessor, `enable_predecessor` does that.
-  has_predecessor || ! changes_user || with_deployed_variables chown_data
+  # The previous user gets the data back, because the guards of earlier versions take nothing over. For a predecessor,
+  # `enable_predecessor` does that.
+  has_predecessor || [ "$(with_deployed_variables print_user)" = "${user-}" ] || with_deployed_variables chown_data
   [ "$state_before" = paused ] || enable_predecessor
   # A generated SysV script is registered again to start at boot.
   register_or_warn

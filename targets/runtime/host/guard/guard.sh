@@ -1,9 +1,10 @@
-# Checks the mounts, then the data. A service's guard sets its values, and then sources this code.
+# Checks the mounts, then the data, and then gives the service's files to its user. A service's guard sets its values, and then
+# sources this code. With the argument `user`, it only creates the user.
 #
 # The marker lists the data directories with which the service has been started. Without a marker, this is a first start.
-#: reads service start_command user
-#: internal action answer configured copy directory file former is_verified path patterns problem rest seen setting suffix
-#: internal value
+#: reads creates_user service start_command takes_over user
+#: internal action answer configured copy directory file former is_recorded is_verified path pattern patterns problem rest seen
+#: internal setting suffix value
 
 PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
 umask 022
@@ -170,7 +171,70 @@ prepare() {
 }
 
 require_prepared() {
-  problem=$(prepare "$1" 2>&1) || refuse "can't create its data directory $1: $problem" "Correct that, then run: $start_command"
+  require_user
+  [ -n "$is_recorded" ] || problem=$(prepare "$1" 2>&1) ||
+    refuse "can't create its data directory $1: $problem" "Correct that, then run: $start_command"
+  [ -z "${takes_over-}" ] || take_over data "$1"
+}
+
+require_user() {
+  [ -z "${creates_user-}" ] || problem=$(create_user "$user" 2>&1) ||
+    refuse "can't create the user $user: $problem" "Create that user, or set \`user\` in the cluster file, then run: $start_command"
+}
+
+# take_over data|logs|secret PATH. No record is kept of a takeover, so the next start completes an interrupted one.
+take_over() {
+  if [ ! -e "$2" ] || is_redirected "$2"; then return; fi
+  problem=$("take_$1" "$2" 2>&1) ||
+    refuse "can't make $user the owner of its files in $2: $problem" "Correct that, then run: $start_command"
+}
+
+# Succeeds if the path $1 leads through a link that root didn't make. The user could point such a link at any file.
+is_redirected() {
+  path=$1
+  while [ -n "$path" ]; do
+    if [ -L "$path" ] && [ "$(stat -c %u -- "$path")" != 0 ]; then return 0; fi
+    path=${path%/*}
+  done
+  return 1
+}
+
+take_data() {
+  cd -P -- "$1" || return
+  if [ "$(stat -c %u .)" = "$(id -u -- "$user")" ]; then take_listed '*'; else chown -hR -- "$user:$(id -g -- "$user")" .; fi
+}
+
+# The directory can also have the files of other software, and generated ones. A leftover .tmp file would prevent a rewrite.
+take_logs() {
+  cd -P -- "$1" && take_listed '*.log' '*.log.[0-9]*' '*.tmp'
+}
+
+# A file that was copied before the user existed belongs to root. It has a secret if only its owner can read it.
+take_secret() {
+  case $(stat -c %a -- "$1") in ?00) cd -P -- "${1%/*}/" && take_listed "${1##*/}" ;; esac
+}
+
+# Takes over the regular files in the current directory that match one of the patterns. A file with several names is left alone,
+# because the user can write to the directory, and could have linked a file of root there.
+take_listed() {
+  # shellcheck disable=SC2012 # minimal images lack find, and -q replaces line breaks
+  ls -Alnq --time-style=+- | awk -v id="$(id -u -- "$user")" '/^-/ && $2 == 1 && $3 != id { print substr($0, index($0, " - ") + 3) }' |
+    while IFS= read -r file; do
+      for pattern; do
+        # shellcheck disable=SC2254 # it is a pattern
+        case $file in $pattern) [ ! -e "$file" ] || chown -h -- "$user:$(id -g -- "$user")" "./$file" || exit ;; esac
+      done
+    done
+}
+
+# Opening a directory that isn't the service's own could expose the other files in it, so the operator has to decide.
+require_access() {
+  [ -e "$1" ] || return 0
+  # shellcheck disable=SC2016 # the second shell expands it
+  chroot --userspec="$user:$(id -g -- "$user")" --groups="$(id -G -- "$user" | tr ' ' ,)" / /bin/sh -c '[ -x "$0" ]' "$1" 2>/dev/null
+  [ $? != 1 ] || refuse "the user $user can't enter $1." \
+    "Give that user access to it and to the directories above it, or set \`user = root\` in the cluster file." \
+    "Then run: $start_command"
 }
 
 write_marker() {
@@ -189,6 +253,7 @@ add_configured() {
 }
 
 [ "$(id -u)" = 0 ] || refuse "$0 must run as root."
+if [ "${1-}" = user ]; then require_user && exit 0; fi
 ! grep -qsx restore "$records/$service.paused" || refuse "a restore has stopped it, and hasn't finished." \
   "Its data may be from before the restore, or incomplete." \
   "Run the same \`mesosc restore\` command again."
@@ -204,15 +269,19 @@ each_part add_configured
 
 # Without its file system, the marker would be missing, and this would look like a first start.
 require_mount "$records"
+is_recorded=
 if [ -e "$marker" ] || [ -L "$marker" ]; then
   recorded=$(cat "$marker" 2>&1) || refuse "can't read the list of its data directories: $recorded" "Correct that, then run: $start_command"
   if [ "$recorded$newline" = "$configured" ]; then
     each_part require_populated
-    exit 0
+    is_recorded=yes
+  else
+    each_part require_moved
   fi
-  each_part require_moved
 fi
+# `mesosc status` runs the guard up to the next line, so nothing before it may change the host.
 each_part require_prepared
-problem=$(write_marker 2>&1) ||
+[ -z "${takes_over-}" ] || take_over_files
+[ -n "$is_recorded" ] || problem=$(write_marker 2>&1) ||
   refuse "can't write $marker: $problem" "Without that file, a loss of its data would go unnoticed." "Correct that, then run: $start_command"
 exit 0

@@ -1,6 +1,7 @@
-// Tests whether remote hosts can connect to the JMX port of Debian's ZooKeeper, which requires no password.
+// Tests whether remote hosts can connect to the JMX port of ZooKeeper, which requires no password.
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { installZooKeeperTarball } from "../../../e2e/boot/zookeeper-tarball.ts";
 import { mesosc } from "../../../helpers/cli.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
 import { quickJava } from "../../../helpers/java.ts";
@@ -46,6 +47,7 @@ const isReady = !lacks("namespaces", "iproute2", "java", "start-stop-daemon", "z
 describe.skipIf(!isReady)("JMX", () => {
   test.each([
     ["accepts only local connections by default", "", "1\n0\n"],
+    ["accepts only local connections with a tarball", 'packaging = tarball  prefix = "/opt/zk"', "1\n0\n"],
     ["accepts remote connections if the cluster file enables them", "environment { JMXLOCALONLY = false }", "1\n1\n"],
   ])("%s", async (_, settings, answers) => {
     const text = `cluster c { os = debian12  init = sysv }
@@ -53,6 +55,7 @@ node m1 at 10.0.0.1
 ensemble main on m1 { jvm { heap = 64MB }  ${settings} }`;
     const folder = temporaryFolder({ "c.mesos": text });
     await mesosc(["compile", "c.mesos", "-o", "out"], { folder });
+    installZooKeeperTarball(join(folder, "out/m1"), "/opt/zk");
     const { stdout } = await runOverRoot(probeScript, join(folder, "out/m1"));
     expect(stdout).toBe(answers);
   });

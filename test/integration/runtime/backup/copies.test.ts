@@ -16,7 +16,7 @@ function project({ address, home }: Server) {
 node zk1 at ${address}
 # mesosc: allow ensemble-single it is a test
 ensemble main on zk1 {
-  packaging = custom  version = ${debianRelease.version}  clientPort = ${clientPort}
+  packaging = custom  user = root  version = ${debianRelease.version}  clientPort = ${clientPort}
   jvm { classpath = ${JSON.stringify(debianRelease.classPath)} }
   dataDir = "${home}/data"  dataLogDir = "${home}/log"
   backup { to = "${home}/backups" }

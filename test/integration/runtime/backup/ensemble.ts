@@ -83,7 +83,7 @@ function clusterFile(setup: EnsembleSetup, folder: string, network: string): str
   const { voters, observers = 0, release = debianRelease, settings = "", hasLogDirectory = false } = setup;
   const count = voters + observers;
   const block = `
-  packaging = custom
+  packaging = custom  user = root
   version   = ${release.version}
   jvm { heap = 96MB  classpath = ${JSON.stringify(release.classPath)}  options = ${JSON.stringify(quickJava.split(" "))} }
   ${observers > 0 ? `observers = zk[${voters + 1}..${count}]` : ""}

@@ -19,11 +19,6 @@ describe.skipIf(lacks("namespaces", "iproute2"))("the files of a service", () =>
       "data='log *'; directories=/srv/a; roll a quorum; mkdir -p /srv/a/log /srv/b; echo 1 >/srv/a/log/x; echo 2 >/srv/b/myid; directories=/srv/b; roll a port; cat /srv/b/log/x /srv/b/myid; ls /srv/a",
       "1\n2",
     ],
-    [
-      "transfer ownership of their data to a new user",
-      "data='log *'; directories=/srv/a; roll a quorum; mkdir -p /srv/a/log; user=nobody; roll a port; stat -c %U /srv/a/log",
-      "nobody",
-    ],
     ["can become a directory", "roll a cpus; roll a cpus/ cpus/all; now", "./cpus/all"],
     ["can stop being a directory", "roll a cpus/ cpus/all; roll a cpus; now", "./cpus"],
     ["are removed with the service", "roll a zk quorum; roll b zk; bash /node.sh stop 'c 1' a; now", "./zk"],

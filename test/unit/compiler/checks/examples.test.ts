@@ -64,6 +64,7 @@ const fixable: readonly string[] = [
   "unknown-declaration",
   "unknown-name",
   "unknown-setting",
+  "user-required",
   "version-unpinned",
   "wildcard-stray",
   "zk-mismatch",

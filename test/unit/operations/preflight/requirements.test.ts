@@ -77,8 +77,8 @@ describe("software", () => {
 
   test.each([
     ["", "/usr/share/zookeeper/bin/zkServer.sh zookeeper execute"],
-    ['packaging = tarball  prefix = "/srv/zk"', "/srv/zk/bin/zkServer.sh root execute"],
-    ["packaging = kafka  version = 3.8.4", "/opt/kafka/bin/zookeeper-server-start.sh root execute"],
+    ['packaging = tarball  prefix = "/srv/zk"', "/srv/zk/bin/zkServer.sh zookeeper execute"],
+    ["packaging = kafka  version = 3.8.4", "/opt/kafka/bin/zookeeper-server-start.sh zookeeper execute"],
     ["packaging = container", "/usr/bin/docker root execute"],
   ])("with `%s`, the command that mesosc doesn't write must exist", (settings, expected) => {
     expect(calls(derive(ensemble(settings)), "access")).toEqual([expected]);
@@ -236,19 +236,18 @@ describe("files", () => {
   test("a directory that the rollout gives to the user doesn't block the paths in it", () => {
     const source = ensemble('dataDir = "/zk data"');
     const inner = "directory /zk data/version-2";
-    expect(severityOf(derive(source), inner, "closed")).toBe("warning");
-    expect(
-      severityOf(derive(source, { deployed: deployedAs(source, { user: "root" }) }), inner, "closed"),
-    ).toBeUndefined();
+    expect(severityOf(derive(source), inner, "closed")).toBeUndefined();
     expect(severityOf(derive(source), "directory /zk data zookeeper", "closed")).toBe("error");
     expect(JSON.stringify(derive(source).map(requirementJson))).toContain("chown -R zookeeper: '/zk data/version-2'");
   });
 
-  test("data that belongs to another user is no finding if the rollout changes the user", () => {
-    const directory = "directory /var/lib/zookeeper/version-2 zookeeper";
-    const after = (user: string) => derive(ensemble(), { deployed: deployedAs(ensemble(), { user }) });
-    expect(severityOf(after("zookeeper"), `${directory} root-if-empty`, "unwritable")).toBe("error");
-    expect(calls(after("root"), "directory")).toContain("/var/lib/zookeeper/version-2 zookeeper root");
+  test("data that belongs to another user is no finding, because the service takes it over", () => {
+    expect(calls(derive(ensemble()), "directory")).toContain("/var/lib/zookeeper/version-2 zookeeper root");
+  });
+
+  test("a user that the service creates needn't exist", () => {
+    expect(calls(derive(ensemble("packaging = tarball")), "user")).toEqual(["zookeeper created"]);
+    expect(calls(derive(ensemble("packaging = tarball  user = zk")), "user")).toEqual(["zk"]);
   });
 
   test("a mount is reported at the directory that needs it", () => {

@@ -40,7 +40,7 @@ test("the assumed operating system has a Java that accepts the JVM options", asy
 test("a different Java is assumed if the default can't run the assumed version", async () => {
   const { text } = await importing(tarballHost({ "/etc/os-release": 'ID=debian\nVERSION_ID="8"\n' }));
   expect(text).toContain("TODO: Which Java runs zookeeper?");
-  expect(text).toContain("jvm { version = 8 }");
+  expect(text).toMatch(/jvm +\{ version = 8 \}/);
 });
 
 test("the assumed version runs on the host's Java", async () => {

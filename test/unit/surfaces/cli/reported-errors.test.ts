@@ -7,7 +7,7 @@ import { check } from "../../../../src/surfaces/library/api.ts";
 import { contentsOf, temporaryFolder } from "../../../helpers/folder.ts";
 import { mesosc } from "../../../helpers/cli.ts";
 
-const cluster = "cluster c { os=rhel9 }\nnode z1 at 127.0.0.1\nensemble main on z1";
+const cluster = "cluster c { os=debian12 }\nnode z1 at 127.0.0.1\nensemble main on z1";
 
 const withoutSettings = new Set(["complete-words", "completion", "explain", "import", "init", "lsp"]);
 const operands: Readonly<Record<string, readonly string[]>> = {
@@ -37,7 +37,7 @@ describe.each([...commands.keys()].filter((name) => !withoutSettings.has(name)))
     ['{ "exclude": ["*.mesos"] ', "settings-invalid"],
     ['{ "exclude": ["*.mesos"], "other": 1 }', "settings-invalid"],
     ['{ "cluster": "c", "exclude": ["*.mesos"] }', "settings-invalid"],
-    ...(name === "fmt" ? [] : [['{ "severities": { "runs-as-root": "error" } }', "runs-as-root"]]),
+    ...(name === "fmt" ? [] : [['{ "severities": { "ensemble-single": "error" } }', "ensemble-single"]]),
   ])("with %s reports %s", async (settings, code) => {
     const folder = await compiledProject();
     writeFileSync(join(folder, "mesosc.json"), settings);

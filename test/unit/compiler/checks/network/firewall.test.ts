@@ -72,6 +72,15 @@ const rmiPort = (port: number): string => `jvm { options = ["-Dcom.sun.managemen
 
 testMessages("firewall-jmx", {
   "Debian's package is local only": [ensemble + solr, 0],
+  ...Object.fromEntries(
+    ["tarball", "bigtop", "container"].flatMap((packaging) => [
+      [`${packaging} is local only`, [`${ensemble} { packaging = ${packaging} }${solr}`, 0]],
+      [
+        `${packaging} is open without the variable`,
+        [`${ensemble} { packaging = ${packaging}  environment { JMXLOCALONLY = unset } }${solr}`, randomPort],
+      ],
+    ]),
+  ),
   "a JMX port leaves the connections on a random one": [
     `${ensemble} { environment { JMXPORT = 9010 } }${solr}`,
     randomPort,
@@ -84,7 +93,7 @@ testMessages("port-clash", {
   "JMX can use one port for both": [`${ensemble} { environment { JMXPORT = 9010 }  ${rmiPort(9010)} }${solr}`, 0],
 });
 
-test.each(["", 'environment { TZ = "UTC" }', "environment { JMXLOCALONLY = false }"])(
+test.each(["environment { JMXLOCALONLY = false }", 'environment { JMXLOCALONLY = "false" }'])(
   "the fix restricts JMX to the host: %s",
   (settings) => {
     const fixed = afterFix("firewall-jmx", `${ensemble} { packaging = tarball  ${settings} }${solr}`);

@@ -189,10 +189,3 @@ test.each([
 test("the file for Mesos explains how to create only a ZooKeeper ensemble", async () => {
   expect((await mesosc(["init"])).results).toContain("`mesosc init --for kafka`");
 });
-
-test.each(["init", "init --for kafka", "init --for solr,prometheus"])(
-  "%s restricts JMX to the host",
-  async (command) => {
-    expect((await mesosc(command.split(" "))).results).toMatch(/^ {2}environment \{ JMXLOCALONLY = true \}$/m);
-  },
-);
