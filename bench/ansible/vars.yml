@@ -19,6 +19,7 @@ zookeeper_service:
   java: true
   environment: ['Environment="JMXLOCALONLY=true"']
   directories: /var/lib/zookeeper /var/log/zookeeper
+  logs: /var/log/zookeeper
   command: /usr/share/zookeeper/bin/zkServer.sh start-foreground /etc/zookeeper/conf/zoo.cfg
   guard:
     mount: /var/lib/zookeeper/version-2
@@ -46,6 +47,7 @@ master_service:
   description: Mesos master
   after: [zookeeper]
   directories: /var/lib/mesos /var/log/mesos
+  logs: /var/log/mesos
   command: /usr/bin/mesos-init-wrapper master
   zk_variable: ZK
   guard:
@@ -71,6 +73,7 @@ agent_service:
   name: mesos-slave
   description: Mesos agent
   directories: /var/lib/mesos /var/log/mesos
+  logs: /var/log/mesos
   command: /usr/bin/mesos-init-wrapper slave
   keeps_children: true
   zk_variable: MASTER
@@ -108,7 +111,7 @@ marathon_service:
     - Environment="LIBPROCESS_IP={{ ip }}"
     - EnvironmentFile=/etc/default/marathon
   command: /usr/share/marathon/bin/marathon
-  restart_delay: 1
+  restart_delay: 5
   parents: []
   templates:
     - { src: marathon.j2, dest: etc/default/marathon }
