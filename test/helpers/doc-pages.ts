@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, readdirSync, symlinkSync, writeFileSync } from
 import { dirname, join } from "node:path";
 import fastGlob from "fast-glob";
 import { runExamples, runInBash, type Session } from "./console.ts";
-import { temporaryFolder } from "./folder.ts";
+import { strictFolder } from "./folder.ts";
 
 const root = join(import.meta.dirname, "../..");
 
@@ -28,7 +28,7 @@ export function shownClusters(): readonly { readonly name: string; readonly text
 
 /** Runs a page in a directory like the reader's own: it has the package, but no file of this repository. */
 export function withCurrentOutput(page: string): Promise<string> {
-  const folder = temporaryFolder();
+  const folder = strictFolder();
   mkdirSync(join(folder, "node_modules"));
   symlinkSync(root, join(folder, "node_modules/mesosc"));
   return followPage(readFileSync(join(root, page), "utf8"), { folder });

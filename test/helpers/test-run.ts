@@ -21,13 +21,14 @@ export const withoutStatements: ReadonlyMap<string, "off"> = new Map([
   ["version-unpinned", "off"],
 ]);
 
+export const settingsWithoutStatements = JSON.stringify({ severities: Object.fromEntries(withoutStatements) });
+
 /** Creates the directories and cgroups, and passes them to child processes in the environment. */
 export function beginRun({ withGroups = true } = {}): Run {
   const name = ownedName();
   const [disk, memory] = [join(bases.disk, name), join(bases.memory, name)];
   for (const folder of new Set([disk, memory])) mkdirSync(folder, { mode: 0o755 });
-  for (const folder of [disk, memory])
-    writeFileSync(join(folder, "mesosc.json"), JSON.stringify({ severities: Object.fromEntries(withoutStatements) }));
+  for (const folder of [disk, memory]) writeFileSync(join(folder, "mesosc.json"), settingsWithoutStatements);
   const run: Run = { name, folders: [disk, memory], groups: withGroups ? groupsOf(name) : [] };
   process.env["TMPDIR"] = disk;
   process.env["MESOSC_TESTS"] = JSON.stringify(run);

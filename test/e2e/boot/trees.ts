@@ -1,7 +1,7 @@
 // The files that nodes boot with.
 import { mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { compile } from "../../../src/surfaces/library/api.ts";
+import { compile } from "../../helpers/library.ts";
 import type { Lab } from "./lab.ts";
 
 export interface Owned {

@@ -1,7 +1,7 @@
 // Runs the generated guard scripts on real file systems: directly, from SysV scripts and from upstart jobs.
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { compile } from "../../../src/surfaces/library/api.ts";
+import { compile } from "../../helpers/library.ts";
 import { temporaryFolder } from "../../helpers/folder.ts";
 import { run } from "../../helpers/installed.ts";
 import { lacks } from "../../helpers/needs.ts";

@@ -60,11 +60,7 @@ describe("a framework from a user's directory", () => {
   test("compiles to configuration and a service for each init system", async () => {
     const folder = folderWith();
     const compiled = await compile({ source: { file: "cluster.mesos" }, folder, targets: ["targets"] });
-    expect(compiled.diagnostics.map(({ code }) => code)).toEqual([
-      "service-not-enabled",
-      "version-end-of-life",
-      "version-unpinned",
-    ]);
+    expect(compiled.diagnostics.map(({ code }) => code)).toEqual(["service-not-enabled", "version-end-of-life"]);
     await compiled.write("out");
     const files = contentsOf(`${folder}/out`);
     expect(files["m1/etc/singularity/singularity.yaml"]).toBe(`0644 # JSON strings are YAML strings as well.

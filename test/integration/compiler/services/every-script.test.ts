@@ -2,7 +2,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { compile } from "../../../../src/surfaces/library/api.ts";
+import { compile } from "../../../helpers/library.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
 import { runOverRoot } from "../../../helpers/overlay.ts";
 import { lacks } from "../../../helpers/needs.ts";

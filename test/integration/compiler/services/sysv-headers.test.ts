@@ -2,7 +2,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { compile } from "../../../../src/surfaces/library/api.ts";
+import { compile } from "../../../helpers/library.ts";
 import { definitionsUnder, differentScripts } from "../../../helpers/every-service.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
 import { runOverRoot } from "../../../helpers/overlay.ts";

@@ -7,7 +7,7 @@ import { generate } from "../../../../src/compiler/generate/generate.ts";
 import type { ClusterTrees, NodeTree, TreeFile } from "../../../../src/compiler/generate/tree.ts";
 import { expandPattern } from "../../../../src/compiler/link/names/patterns.ts";
 import { mask } from "../../../../src/support/secret.ts";
-import { snapshot } from "../../../../src/surfaces/library/browser.ts";
+import { snapshotInBrowser as snapshot } from "../../../helpers/library.ts";
 import { analysisOf } from "../../../helpers/analyze.ts";
 import { goldenCaseInputs } from "../../../helpers/corpus.ts";
 import { runs } from "../../../helpers/fuzz.ts";
@@ -358,7 +358,10 @@ describe("the difference between two snapshots", () => {
 
   test("names a new version and renamed nodes", async () => {
     const before = await servers("packaging = tarball  version = 3.8.4");
-    const after = await servers("packaging = tarball  version = 3.9.3", "zk[4..6] at 10.0.0.[1..3]");
+    const after = await servers(
+      "packaging = tarball  version = 3.9.3  ids = { zk4: 1, zk5: 2, zk6: 3 }",
+      "zk[4..6] at 10.0.0.[1..3]",
+    );
     expect(linesBetween(before, after).slice(0, 2)).toEqual([
       "zk[1..3]: renamed to zk[4..6]",
       "zookeeper: changed version from 3.8.4 to 3.9.3 on zk[4..6]",

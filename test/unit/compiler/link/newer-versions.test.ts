@@ -154,11 +154,6 @@ test("a version that no Kafka bundles is a warning", () => {
   expect(findings(ensemble("3.8.4", "kafka"))).toEqual([]);
 });
 
-test.each(["kafka", "confluent"])("packaging = %s without a version is a warning", (packaging) => {
-  const text = ensemble("3.8.4", packaging).replace(/versions \{.*?\}/, "");
-  expect(findings(text)).toEqual(["warning release-unpackaged: requires `version = …`"]);
-});
-
 test("an unknown option is passed to a newer version, and rejected for a known one", async () => {
   const text = (version: string, settings: string): string => ensemble(version, `tarball  ${settings}`);
   expect(findings(text("3.9.7", "newLimit = 5"))).toEqual(["error option-unknown: unknown option"]);

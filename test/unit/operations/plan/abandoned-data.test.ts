@@ -7,13 +7,14 @@ import { planBetween } from "../../../helpers/plan.ts";
 const empty = "cluster c { os = debian12 }\n";
 const cluster = (...roles: readonly string[]): string => `${empty}node z[1..6] at 10.0.0.[1..6]\n${roles.join("\n")}\n`;
 const main = "ensemble main on z[1..3]";
+const reused = "ids = { z4: 1, z5: 2, z6: 3 }";
 const ids = "ids = { z1: 1, z2: 2, z4: 4 }";
 
 test.each<[string, string, string, readonly string[]]>([
   ["removing the ensemble", cluster(main), cluster(), ["main: "]],
   ["removing all nodes", cluster(main, "masters on z1"), empty, ["main: ", "masters: "]],
-  ["renaming and moving it", cluster(main), cluster("ensemble other on z[4..6]"), ["main: z4,z5,z6"]],
-  ["replacing all servers", cluster(main), cluster("ensemble main on z[4..6]"), ["main: z4,z5,z6"]],
+  ["renaming and moving it", cluster(main), cluster(`ensemble other on z[4..6] { ${reused} }`), ["main: z4,z5,z6"]],
+  ["replacing all servers", cluster(main), cluster(`ensemble main on z[4..6] { ${reused} }`), ["main: z4,z5,z6"]],
   ["new addresses", cluster(main), cluster(main).replace("10.0.0", "10.0.1"), ["main: z1,z2,z3"]],
   [
     "replacing all masters, which pass on their log",

@@ -6,11 +6,17 @@ import { planChange } from "../../../../src/operations/plan/plan.ts";
 import { analysisOf } from "../../../helpers/analyze.ts";
 import { planBetween, stepsBetween } from "../../../helpers/plan.ts";
 
+/** Without `ids`, a new server takes over the ID of the server whose place it has in the list. */
 const servers = (numbers: string, settings = "", version = "3.8.4"): string =>
   `cluster c { versions { zookeeper = ${version} } }
 node z[${numbers}] at 10.0.0.[${numbers}]
-ensemble main on z[${numbers}] { packaging = tarball  ${settings} }
+ensemble main on z[${numbers}] { packaging = tarball  ${settings}  ${settings.includes("ids =") ? "" : idsByPosition(numbers)} }
 `;
+
+function idsByPosition(numbers: string): string {
+  const entries = numbers.split(",").map((number, index) => `z${number}: ${index + 1}`);
+  return numbers.includes("..") ? "" : `ids = { ${entries.join(", ")} }`;
+}
 
 test("the new server starts before the others restart, and has to stay healthy", () => {
   expect(planBetween(servers("1,2,3"), servers("1,2,4")).steps).toMatchObject([

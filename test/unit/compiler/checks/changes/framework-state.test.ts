@@ -1,6 +1,6 @@
 // State in ZooKeeper is identified by its ensemble and its path, and belongs to a role on whichever nodes.
 import { describe, expect, test } from "vitest";
-import { snapshot, snapshotDiff } from "../../../../../src/surfaces/library/api.ts";
+import { snapshot, snapshotDiff } from "../../../../helpers/library.ts";
 import { blockingDecisions } from "../../../../../src/operations/plan/plan.ts";
 import type { Cluster } from "../../../../../src/compiler/model/cluster.ts";
 import { recordOf } from "../../../../../src/compiler/record/record-of.ts";
@@ -44,7 +44,7 @@ describe.each(["marathon", "chronos"])("%s", (daemon) => {
     [
       "follows a server that joins another ensemble",
       usual,
-      ["ensemble main on z1, z2, z7", "ensemble other on z[3..5]", masters("other"), framework()],
+      ["ensemble main on z1, z2, z7 { ids = { z7: 3 } }", "ensemble other on z[3..5]", masters("other"), framework()],
     ],
     ["changes its nodes and its name", usual, [main, masters(), framework("z[7..8]", "", "prod")]],
     ["changes its nodes and its path", usual, [main, masters(), framework("z[7..8]", "zk = main/apps")]],

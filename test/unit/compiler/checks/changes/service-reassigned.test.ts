@@ -2,7 +2,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { compile, snapshot, snapshotDiff } from "../../../../../src/surfaces/library/api.ts";
+import { compile, snapshot, snapshotDiff } from "../../../../helpers/library.ts";
 import { blockingDecisions } from "../../../../../src/operations/plan/plan.ts";
 import { analysisOf } from "../../../../helpers/analyze.ts";
 import { planBetween } from "../../../../helpers/plan.ts";
@@ -48,7 +48,13 @@ const takeovers: readonly (readonly [...Edit, taker: string, owner: string])[] =
     "ensemble kafka",
     "ensemble main",
   ],
-  ["merged ensembles", [main, "ensemble b on z[4..6]"], ["ensemble main on z1, z5, z6"], "ensemble main", "ensemble b"],
+  [
+    "merged ensembles",
+    [main, "ensemble b on z[4..6]"],
+    ["ensemble main on z1, z5, z6 { ids = { z5: 2, z6: 3 } }"],
+    "ensemble main",
+    "ensemble b",
+  ],
   [
     "swapped ensembles with their own directories",
     [withData(main, "/a"), withData(kafka, "/b")],

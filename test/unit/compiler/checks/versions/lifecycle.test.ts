@@ -1,4 +1,4 @@
-// End of life, critical advisories and unpinned versions.
+// End of life and critical advisories, also of versions that are only assumed.
 import { expect, test } from "vitest";
 import { describe } from "../../../../../src/compiler/diagnostics/describe.ts";
 import { noSettings } from "../../../../../src/compiler/settings/settings.ts";
@@ -6,6 +6,7 @@ import { linkedBuiltinTargets } from "../../../../../src/compiler/workspace/work
 import { diagnosticsOf } from "../../../../helpers/analyze.ts";
 import { mesosc } from "../../../../helpers/cli.ts";
 import { temporaryFolder } from "../../../../helpers/folder.ts";
+import { withoutStatements } from "../../../../helpers/test-run.ts";
 
 const releases = linkedBuiltinTargets().daemons.get("zookeeper")?.releases ?? [];
 const newest38 = releases.findLast((version) => version.startsWith("3.8.")) ?? "";
@@ -15,7 +16,7 @@ function ensemble(settings: string, os = "debian12"): string {
 }
 
 function findings(source: string): readonly string[] {
-  return diagnosticsOf(source, { settings: noSettings })
+  return diagnosticsOf(source, { settings: { ...noSettings, severities: withoutStatements } })
     .filter(({ code }) => code.code.startsWith("version-") && code.severity === "information")
     .map((each) => `${describe(each).message} | ${describe(each).help ?? ""}`);
 }
@@ -48,9 +49,9 @@ test.each([
   ],
   ["packaging = bigtop", "rhel9", []],
   ["packaging = kafka  version = 3.8.4", "rhel9", [new RegExp(`advisories: .* upgrade to ${newest38} `)]],
-  ["", "rhel9", [/^the tarball has no version/, /^ZooKeeper 3.8.0 has critical/]],
-  ['prefix = "/opt/zk"', "rhel9", [/^the tarball has no version/]],
-  ["packaging = container", "debian12", [/^the image has no version/, /^ZooKeeper 3.8.0 has critical/]],
+  ["", "rhel9", [/^ZooKeeper 3.8.0 has critical/]],
+  ['prefix = "/opt/zk"', "rhel9", []],
+  ["packaging = container", "debian12", [/^ZooKeeper 3.8.0 has critical/]],
   ["on z2 { packaging = tarball  version = 3.8.0 }", "debian12", [/^ZooKeeper 3.8.0 has critical/]],
 ])("`%s` on %s", (settings, os, expected) => {
   expect(findings(ensemble(settings, os))).toEqual(expected.map((pattern) => expect.stringMatching(pattern)));

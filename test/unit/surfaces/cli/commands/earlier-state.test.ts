@@ -148,7 +148,11 @@ test.each([
 test.each(["tree", "tar", "ansible"])("--node names the nodes that it leaves out of date in %s", async (format) => {
   const { run, write } = await edited(prod, `# A comment moves every line.\n${prod}`, `--format ${format}`);
   expect((await run("compile --node z1")).messages).not.toContain("out-of-date");
-  write(prod.replaceAll("[1..3]", "[1,2,4]"));
+  write(
+    prod
+      .replaceAll("[1..3]", "[1,2,4]")
+      .replace("ensemble", "# mesosc: allow myid-positional z4 gets the ID of z3\nensemble"),
+  );
   const { exitCode, messages } = await run("compile --node z4");
   expect(exitCode).toBe(0);
   expect(messages).toContain("out-of-date files for z[1..2] and for z3 (no longer in the cluster file)\n");

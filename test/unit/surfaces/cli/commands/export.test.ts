@@ -3,7 +3,7 @@ import { Ajv } from "ajv";
 import { expect, test } from "vitest";
 import type { ExportJson, ServiceJson } from "../../../../../src/operations/export/export-json.ts";
 import schema from "../../../../../src/operations/export/export.schema.generated.json" with { type: "json" };
-import { exportCluster } from "../../../../../src/surfaces/library/browser.ts";
+import { exportInBrowser as exportCluster } from "../../../../helpers/library.ts";
 import { mesosc } from "../../../../helpers/cli.ts";
 import { goldenCaseInputs } from "../../../../helpers/corpus.ts";
 

@@ -5,15 +5,19 @@ import { expect, test } from "vitest";
 import { checks } from "../../../../../src/compiler/checks/checks.ts";
 import { describe } from "../../../../../src/compiler/diagnostics/describe.ts";
 import { comparesStates } from "../../../../../src/compiler/reporting.ts";
+import { noSettings } from "../../../../../src/compiler/settings/settings.ts";
 import { checkAgainstSnapshot } from "../../../../../src/readers/hosts/stores/snapshot-state.ts";
-import { compile, snapshot, snapshotDiff } from "../../../../../src/surfaces/library/api.ts";
-import { analysisOf } from "../../../../helpers/analyze.ts";
+import { compile, snapshot, snapshotDiff } from "../../../../helpers/library.ts";
+import { analysisOf, settingsWith } from "../../../../helpers/analyze.ts";
 import { mesosc, type Outcome } from "../../../../helpers/cli.ts";
 import { examples } from "../../../../helpers/examples.ts";
 import { temporaryFolder } from "../../../../helpers/folder.ts";
 
 const servers = (range: string, settings = ""): string =>
   `cluster c { os = debian12 }\nnode z[${range}] at 10.0.0.[${range}]\nensemble main on z* { ${settings} }\n`;
+
+/** These IDs are valid by themselves, so only a comparison with z[1..3] shows that they have changed. */
+const renumbering = "ids = { z2: 1, z3: 2, z4: 3 }";
 
 /** Writes the snapshot of `before`, and returns a function that compiles another cluster file to it. */
 async function commit(before: string, edit = (text: string) => text, ...always: readonly string[]) {
@@ -26,9 +30,14 @@ async function commit(before: string, edit = (text: string) => text, ...always: 
   return { run, read: () => readFileSync(path, "utf8") };
 }
 
+const withGaps = {
+  ...noSettings,
+  severities: new Map([...settingsWith().severities, ["myid-positional", "off" as const]]),
+};
+
 async function expectSameFindings(before: string, after: string): Promise<readonly string[]> {
   const recorded = analysisOf(after, { previous: before, withoutSecrets: true });
-  const { checked: cluster, targets } = analysisOf(after, { withoutSecrets: true });
+  const { checked: cluster, targets } = analysisOf(after, { withoutSecrets: true, settings: withGaps });
   if (cluster === undefined) throw new Error("the cluster has errors");
   const { diagnostics, skipped } = await checkAgainstSnapshot({
     saved: await snapshot({ source: { text: before } }),
@@ -71,7 +80,7 @@ test.each([
   ["no final newline", (text: string) => text.trimEnd()],
 ])("renumbered servers are refused by --check, an update and the library, with %s", async (_, edit) => {
   const { run, read } = await commit(servers("1..3"), edit);
-  const [saved, renumbered] = [read(), servers("2..4")];
+  const [saved, renumbered] = [read(), servers("2..4", renumbering)];
   const remedy = "ids = { z2: 2, z3: 3, z4: 4 }";
   for (const flags of [["--check"], [], ["--force"]]) {
     const { exitCode, messages } = await run(renumbered, ...flags);
@@ -85,8 +94,11 @@ test.each([
 
 test("an allow comment accepts the change, and isn't reported as unused later", async () => {
   const { run } = await commit(servers("1..3"));
-  const allowed = (settings?: string): string =>
-    servers("2..4", settings).replace("ensemble", "# mesosc: allow myid-changed never deployed\nensemble");
+  const allowed = (settings = ""): string =>
+    servers("2..4", `${renumbering}  ${settings}`).replace(
+      "ensemble",
+      "# mesosc: allow myid-changed never deployed\nensemble",
+    );
   expect((await run(allowed())).exitCode).toBe(0);
   const { messages } = await run(allowed("maxClientCnxns = 100"), "--check");
   expect(messages).not.toContain("allow-unused");
@@ -105,19 +117,19 @@ test("the nodes outside a partial snapshot aren't new, and keep their IDs", asyn
   const { run } = await commit(servers("1..3") + masters, undefined, "--node", "z2");
   const harmless = await run(servers("1..3", "maxClientCnxns = 100") + masters, "--check");
   expect(harmless.messages).toContain("repeat the command without --check");
-  expect((await run(servers("2..4") + masters)).messages).toContain("ids = { z2: 2, z3: 3, z4: 4 }");
+  expect((await run(servers("2..4", renumbering) + masters)).messages).toContain("ids = { z2: 2, z3: 3, z4: 4 }");
 });
 
 test("a snapshot with a merge conflict is reported as not compared", async () => {
   const { run } = await commit(servers("1..3"), (text) => text.replace(/.*tickTime.*\n/, "<<<<<<< HEAD\n$&"));
-  const { messages } = await run(servers("2..4"), "--check");
+  const { messages } = await run(servers("2..4", renumbering), "--check");
   expect(messages).toContain("server IDs and state locations weren't compared");
   expect(messages).not.toContain("without --check");
 });
 
 test("a service whose files can't be read is neither new nor unchanged", async () => {
   const withoutFiles = (text: string): string => text.replaceAll(/\n(?:file|link) .*\n(?: .*\n)*/g, "");
-  const { messages } = await (await commit(servers("1..3"), withoutFiles)).run(servers("2..4"), "--check");
+  const { messages } = await (await commit(servers("1..3"), withoutFiles)).run(servers("2..4", renumbering), "--check");
   expect(messages).toMatch(/the server ID, `dataDir`.* of zookeeper on z\[1\.\.3\] can't be read/);
   expect(messages).not.toMatch(/majority-new|without --check/);
 });
@@ -135,7 +147,8 @@ framework marathon on z1 { zk = "zk://user:\${password}@10.0.0.1:2181,10.0.0.2:2
 
 test("the library doesn't write renumbered servers over an earlier compile", async () => {
   const folder = temporaryFolder({});
-  const write = async (range: string) => (await compile({ source: { text: servers(range) }, folder })).write("out");
+  const write = async (range: string) =>
+    (await compile({ source: { text: servers(range, range === "2..4" ? renumbering : "") }, folder })).write("out");
   await write("1..3");
   await expect(write("2..4")).rejects.toMatchObject({ problems: [{ code: "myid-changed" }] });
 });
