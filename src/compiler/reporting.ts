@@ -6,7 +6,7 @@ import { relocate } from "./checks/inherited/relocate.ts";
 import { knownCodes } from "./codes.generated.ts";
 import type { Code, Diagnostic } from "./diagnostics/code.ts";
 import { sortDiagnostics } from "./diagnostics/sort.ts";
-import { secretMissing } from "./link/codes.ts";
+import { secretInSource, secretMissing, type HardCodedSecret } from "./link/codes.ts";
 import type { Linked } from "./link/link.ts";
 import type { CompilerHost } from "./link/values/compiler-host.ts";
 import type { ClusterRecord } from "./record/record.ts";
@@ -46,7 +46,9 @@ interface Report {
 export function report(raw: RawDiagnostics, files: readonly FileSyntax[], linked: Linked, options: Options): Report {
   const { settings, acceptsAssumptions = false } = options;
   const { diagnostics: unsuppressed, allowed } = applyComments(raw, files, linked, options);
-  const diagnostics = unsuppressed.filter(({ code }) => !(acceptsAssumptions && code.isAssumption === true));
+  const diagnostics = unsuppressed
+    .filter(({ code }) => !(acceptsAssumptions && code.isAssumption === true))
+    .map(raisePublicPassword);
   // mesosc.json can lower an error, so that files are generated in spite of it.
   const clashes = applySeverities(diagnostics, settings).some(isError) ? [] : raw.findFileClashes();
   const reported = applySeverities([...diagnostics, ...clashes, ...missingSecrets(linked, options)], settings);
@@ -58,6 +60,13 @@ export function report(raw: RawDiagnostics, files: readonly FileSyntax[], linked
     diagnostics: sortDiagnostics(hideInformationIfErrors([...settings.diagnostics, ...reinstated, ...reported])),
     allowed: applySeverities(stillAllowed, settings),
   };
+}
+
+/** A password that can't become a secret is an error. The linker reports it as a warning, so that a comment can allow it. */
+function raisePublicPassword(diagnostic: Diagnostic): Diagnostic {
+  const { code, data } = diagnostic;
+  const isPublic = code.code === secretInSource.code && (data as HardCodedSecret).advice === "remove";
+  return isPublic ? { ...diagnostic, code: { ...code, severity: "error" } } : diagnostic;
 }
 
 /** Applies the comments of inherited files, moves the remaining diagnostics to the cluster's own files, and applies their comments. */

@@ -2,6 +2,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { digestWith, readKey, secretDigests } from "../../../src/compiler/emit/digest.ts";
 import { printSnapshot } from "../../../src/compiler/emit/snapshot.ts";
 import { maskAsVersion07 } from "../../../src/compiler/compat/emit/snapshot-masks.ts";
 import { generate } from "../../../src/compiler/generate/generate.ts";
@@ -89,7 +90,9 @@ test("no output has a planted password", async () => {
   const { cluster } = analysisOf(planted());
   writeFileSync(
     join(folder, "out.deployed"),
-    cluster === undefined ? "" : serviceLines(recordOf(cluster), () => "0:0"),
+    cluster === undefined
+      ? ""
+      : serviceLines(recordOf(cluster), secretDigests(digestWith(readKey({ root: join(folder, "out") }) ?? ""))),
   );
   await search("compile -o out --format ansible", 0);
   const plan = readFileSync(join(folder, "out/plan.json"), "utf8");
@@ -118,7 +121,7 @@ test("the editor shows no planted password", async () => {
     for (const { index: character } of words.matchAll(/planted|\w+ [={]/g))
       shown.push(await editor.request("textDocument/hover", { textDocument: { uri }, position: { line, character } }));
   }
-  expect(JSON.stringify(shown)).toContain("DB_PASSWORD=(secret)");
+  expect(JSON.stringify(shown)).toContain("This file contains a secret and is not shown.");
   expect(JSON.stringify(shown).match(/.{0,80}planted/g)).toBeNull();
 });
 

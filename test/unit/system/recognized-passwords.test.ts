@@ -170,9 +170,11 @@ test("the other words of a variable with a password are still checked", async ()
   expect(messages).toContain("jvm-refused");
 });
 
-test("a password that can't be protected is an error, unless it is only suspected", async () => {
+test("a password that can't be protected is an error, unless it is allowed or only suspected", async () => {
   const outcome = await compile('service { ExecStartPost = ":/bin/login --password hunter2" }');
   expect([outcome.exitCode, outcome.messages]).toEqual([1, expect.stringContaining("error[secret-in-source]")]);
+  const allowed = '\n# mesosc: allow secret-in-source a test\nservice { Description = "password=hunter2" }\n';
+  expect((await compile(allowed)).exitCode).toBe(0);
   expect((await compile('service { ExecStartPost = ":/bin/fetch --secret backup-2" }')).exitCode).toBe(0);
 });
 

@@ -74,7 +74,7 @@ export function reportLiteralSecrets(datum: Datum, option: Option, value: Value 
 }
 
 /**
- * Reports the passwords in the strings of a value. Only the certain ones are warnings, or errors if they couldn't become secrets.
+ * Reports the passwords in the strings of a value. Only the certain ones are warnings.
  * `publicText` returns the setting's final text, unless that is a secret.
  */
 export function reportPasswords(datum: Datum, key: string, report: Report, publicText = (): string => ""): void {
@@ -92,8 +92,7 @@ export function reportPasswords(datum: Datum, key: string, report: Report, publi
     let advice: HardCodedSecret["advice"];
     if (isPublic) advice = "remove";
     else if (!isOnlyPassword) advice = "interpolate";
-    const isError = isPublic && code === secretInSource;
-    report(diagnose(isError ? { ...code, severity: "error" } : code, span, { key, advice }, { redact: [span] }));
+    report(diagnose(code, span, { key, advice }, { redact: [span] }));
   }
 }
 

@@ -160,12 +160,15 @@ describe("the users in your own JAAS file", () => {
     );
   });
 
-  test("comments are accepted, and passwords require `secret`", () => {
+  test("comments are accepted, and a file with passwords is a secret", () => {
     const given = { otherFiles: { "jaas.conf": `Server /* a */ { // b\n ${module} user_app="x"; };` } };
     const text = withFile("sessionRequireClientSASLAuth = true");
     expect(findings(text, given)).toEqual([]);
-    expect(findings(text.replace('secret("file:', 'file("'), given)).toEqual([
-      "warning the JAAS file has passwords, but every user on the host can read it",
+    const { checked, diagnostics } = analysisOf(text.replace('secret("file:', 'file("'), given);
+    const setting = checked?.roles[0]?.members[0]?.settings.get("java.security.auth.login.config");
+    expect([diagnostics.filter(({ code }) => code.severity !== "information"), setting?.text]).toEqual([
+      [],
+      "a secret",
     ]);
   });
 

@@ -17,7 +17,8 @@ import { backupArchive } from "../../../../helpers/backup-archive.ts";
 import { mesosc } from "../../../../helpers/cli.ts";
 import { temporaryFolder } from "../../../../helpers/folder.ts";
 
-const source = (settings = ""): string => `cluster c { os = debian12 }
+const source = (settings = ""): string => `let os = debian12
+cluster c { os = $os }
 node z[1..3] at 127.9.9.[1..3]
 ensemble main on z* { ${settings} }`;
 
@@ -163,6 +164,7 @@ test.each([
   ["apply --node z* -- c.mesos", `run:\n  mesosc apply --node 'z*' ${added} --yes --allow downtime -- c.mesos`],
   ["apply --dry-run", `run:\n  mesosc apply --dry-run ${added}`],
   ["stop z1 --yes --allow downtime", `run:\n  mesosc stop z1 --yes --allow downtime ${added}`],
+  ["apply --yes -D os=debian12", `add these flags to the same command:\n  ${added} --allow downtime`],
   ["apply --yes --set install.zookeeper=secret", `add these flags to the same command:\n  ${added} --allow downtime`],
 ])("a refusal of `%s` ends with everything that the run needs", async (line, next) => {
   const { results, exitCode } = await project().run(line, [[needy]]);
