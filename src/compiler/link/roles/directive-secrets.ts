@@ -95,7 +95,10 @@ function withoutPasswords(
   if (passwords.length === 0) return line;
   let [result, hidden, isCertain] = ["", "", false];
   const flush = (): void => {
-    if (hidden !== "") result += `\${${addVariable(new PlainPassword(hidden, isCertain), name, variables)}}`;
+    if (hidden === "") return;
+    // systemd would read a single `$` together with that of the reference.
+    if (result.replaceAll("$$", "").endsWith("$")) result += "$";
+    result += `\${${addVariable(new PlainPassword(hidden, isCertain), name, variables)}}`;
     hidden = "";
   };
   for (const { 0: written, 2: character, index } of line.matchAll(element)) {
