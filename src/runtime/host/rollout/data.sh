@@ -60,8 +60,9 @@ copy_data_dir() {
   mv -t "$2" "$copy"/* && rmdir "$copy"
 }
 
+# Other users get no access, even if $1 allows it: a parent may have protected $1, as /var/lib/zookeeper does in Debian's package.
 mkdir_like() {
-  [ -d "$2" ] || { mkdir -p "$2" && chown --reference="$1" "$2" && chmod --reference="$1" "$2"; }
+  [ -d "$2" ] || { mkdir -p "$2" && chown --reference="$1" "$2" && chmod --reference="$1" "$2" && chmod o= "$2"; }
 }
 
 # Data that an earlier service left in the directory may still be needed.
@@ -69,7 +70,7 @@ move_aside() {
   local -a found
   find_data "$1" "$2"
   [ ${#found[@]} -gt 0 ] || return 0
-  mkdir -p "$1.$began" && mv --backup=numbered -t "$1.$began" "${found[@]}"
+  mkdir_like "$1" "$1.$began" && mv --backup=numbered -t "$1.$began" "${found[@]}"
 }
 
 # Removes the files from FROM that were copied to TO. Files that differ from the copy are kept.

@@ -83,6 +83,15 @@ kept
 ./zk/version-2 snapshot`);
   });
 
+  test("is closed to other users in a new directory, and where it is moved aside", async () => {
+    const settings = { plain: 'dataDir = "/srv/zk"', logs: 'dataDir = "/srv/zk"  dataLogDir = "/srv/logs"' };
+    // As in Debian's package, only the parent protects the data. /srv/zk/version-2 then gets a log that is in the way of a move.
+    const text = `roll plain; client create /a kept >/dev/null; chmod 755 /srv/zk/version-2; chmod 750 /srv/zk
+roll logs; stat -c %a /srv/logs/version-2
+touch /srv/zk/version-2/log.ffff; roll plain >/dev/null; stat -c %a /srv/zk/version-2.*; service zookeeper stop`;
+    expect(await printedBy(settings, text)).toBe("750\n750");
+  });
+
   test("is kept when the server joins as a new member, or else the server isn't changed", async () => {
     const text = `export fresh=True
 roll plain; client create /a kept >/dev/null; client create /b kept >/dev/null
