@@ -25,6 +25,15 @@ derived:
   zk_path: own-zk-path
   hostname: node-address
   http_port: { value: 4400 }
+  # Later versions have these defaults themselves.
+  failover_timeout:
+    value: 604800
+    until: 2.1.0
+    otherwise: Mesos kills the running jobs if Chronos is down for 20 minutes
+  mesos_checkpoint:
+    value: true
+    until: 2.1.0
+    otherwise: the restart of an agent kills the jobs that run there
 statePaths: [zk_path]
 
 contracts:

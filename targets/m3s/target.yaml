@@ -7,6 +7,10 @@ assumedRelease: 0.6.0
 numbers: { storedAs: int64 }
 defaultPackaging: { "*": binary }
 derived:
+  # AVENTER-UG/mesos-m3s@v0.6.0: scheduler/prepare.go logs each task with its environment at the level `debug`.
+  LOGLEVEL:
+    value: info
+    otherwise: M3s writes each task to its log, including the token of K3s and the passwords
   FRAMEWORK_HOSTNAME: node-address
   FRAMEWORK_NAME: { value: "{instance}", for: further-instances }
 ports:

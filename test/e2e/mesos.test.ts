@@ -30,7 +30,7 @@ ensemble main on z* { # mesosc: allow ensemble-single it grows
 masters on z* { service { restart_delay = 1s } }
 agents on z1 { gc_delay = 2d }
 framework marathon on ${marathon}
-framework chronos on z1
+framework chronos on z1 { zk_path = /chronos }
 `;
 
 /** Marathon's package creates its user from 1.5.0. */

@@ -30,7 +30,6 @@ export const offByDefault = [
   "logs-unpruned",
   "os-assumed",
   "runs-as-root",
-  "state-path-differs",
   "tasks-unrestricted",
   "user-required",
   "version-end-of-life",

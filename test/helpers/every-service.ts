@@ -8,7 +8,7 @@ import { reveal } from "../../src/support/secret.ts";
 import { analysisOf, type Given } from "./analyze.ts";
 import { languageExamples, goldenCaseInputs } from "./corpus.ts";
 import { isFull, runs } from "./fuzz.ts";
-import { packagingSettings, platformNamed, platformsWith, targets } from "./init.ts";
+import { packagingSettings, platformNamed, platformsWith, requiredSettings, targets } from "./init.ts";
 import { withEveryLine } from "./every-line.ts";
 import { validCluster } from "./valid-cluster.ts";
 
@@ -94,7 +94,7 @@ export function packagedClusters(init: string): readonly (readonly [from: string
         const release = daemon.releases.findLast((each) => inVersionRange(layout, each)) ?? "";
         const version = layout.ofPlatform === true ? "" : `version = ${release}`;
         const master = daemon.options.has("MESOS_MASTER") ? 'MESOS_MASTER = "10.0.0.1:5050"' : "";
-        const block = `{ ${packagingSettings(daemon, packaging)}  ${version}  ${master} }`;
+        const block = `{ ${packagingSettings(daemon, packaging)}  ${version}  ${master}  ${requiredSettings(daemon)} }`;
         const own = (kind: string): string => (daemon.role === kind ? block : "");
         const others = { agents: "agents", framework: `framework ${daemon.name}`, ensemble: "", masters: "" }[
           daemon.role

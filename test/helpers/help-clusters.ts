@@ -22,7 +22,7 @@ function agents(settings: string): Texts {
 
 function chronos(settings: string): Texts {
   return file(`cluster c { versions { chronos = 2.5.1  mesos = 0.28.3 } }\n${mesos}masters on m*
-framework chronos on m1, m2 { ${settings} }`);
+framework chronos on m1, m2 { ${settings}  zk_path = /chronos }`);
 }
 
 function domains(ofMasters: string, ofAgents: string): string {

@@ -79,6 +79,15 @@ export function platformsWith(init: string): readonly string[] {
   return [...kinds.values()];
 }
 
+/** Sets the options that have no safe default, unless `block` does. */
+export function requiredSettings({ options }: DaemonTarget, block = ""): string {
+  return [...options.values()]
+    .flatMap(({ name, unsafeDefault }) =>
+      unsafeDefault === undefined || block.includes(`${name} =`) ? [] : [`${name} = ${unsafeDefault.keep}`],
+    )
+    .join("  ");
+}
+
 /** Selects a packaging in a role's block. A generic packaging also requires the paths of an installation. */
 export function packagingSettings({ packagings, program }: DaemonTarget, packaging: string): string {
   const launch = packagings[packaging]?.[0]?.launch;

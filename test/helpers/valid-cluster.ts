@@ -173,7 +173,7 @@ export function validCluster(...inits: readonly string[]): fc.Arbitrary<string> 
           ? `framework marathon on ${host}[1..${String(Math.min(cluster.marathons, masters))}] ${packaging(frameworks, blocks[marathon])}`
           : "",
         cluster.chronoses > 0
-          ? `framework chronos on ${host}[1..${String(Math.min(cluster.chronoses, masters))}] ${packaging(frameworks, blocks.chronos)}`
+          ? `framework chronos on ${host}[1..${String(Math.min(cluster.chronoses, masters))}] ${packaging(frameworks, blocks.chronos).replace("{", "{ zk = main/chronos ")}`
           : "",
         "",
       ]

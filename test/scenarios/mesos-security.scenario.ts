@@ -146,6 +146,7 @@ framework chronos on m3 {
   mesos_authentication_secret_file = $marathon_secret
   http_credentials = secret("env:MARATHON_LOGIN")
   zk_auth          = "mesos:\${zk_secret}"
+  zk_path = /chronos
 }`);
   expect(await run("mesosc check")).not.toContain("tasks-unrestricted");
   await run("mesosc apply --sudo\nmesosc status");

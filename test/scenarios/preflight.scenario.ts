@@ -292,7 +292,10 @@ const mesosFaults: Readonly<Record<string, Fault>> = {
   },
   "Java is too new for Chronos": {
     host: "z1",
-    edit: ["masters on z1", 'masters on z1\nframework chronos on z1 { jvm { home = "/opt/java" } }'],
+    edit: [
+      "masters on z1",
+      'masters on z1\nframework chronos on z1 { jvm { home = "/opt/java" }  zk_path = /chronos }',
+    ],
     cause: 'ln -s "$(dirname "$(dirname "$(readlink -f /usr/bin/java)")")" /opt/java',
     repair: "rm /opt/java",
     finding: "error[java-mismatch]",

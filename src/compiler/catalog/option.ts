@@ -187,6 +187,17 @@ export interface Failure extends Caveat {
   readonly help: NonEmptyString;
 }
 
+/** A case in which no value is safe for every cluster, so the cluster file has to set the option. */
+export interface UnsafeDefault extends Conditional {
+  /** What can go wrong without the option, as a sentence. */
+  readonly why: NonEmptyString;
+  /** The values to choose from. */
+  readonly help: NonEmptyString;
+  /** The value that leaves a deployed cluster unchanged, in the syntax of a cluster file. The quick fix writes it. */
+  readonly keep: NonEmptyString;
+  readonly sources?: Sources;
+}
+
 /** A case in which a security setting provides no protection. */
 export interface SecurityGap extends Caveat {
   /** A short label that is shown next to the value. `help` describes the fix. */
@@ -376,6 +387,8 @@ export interface OptionFacts extends VersionRange, TypeFacts {
   readonly required?: boolean | VersionRange;
   /** Cases in which the daemon doesn't work if the cluster file sets this option to `unset`. */
   readonly requiredIf?: NonEmpty<Conditional>;
+  /** Makes the option required, although the daemon starts without it. A condition without an option tests the derived value. */
+  readonly unsafeDefault?: UnsafeDefault;
   /** Options that cannot be combined with this one; declared on one of the two. */
   readonly conflicts?: NonEmpty<Relation>;
   /** Options that must be set along with this one. */

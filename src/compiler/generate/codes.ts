@@ -16,6 +16,6 @@ ensemble other on z[1..3]
 masters on m[1..3] { zk = main/mesos }
 framework chronos on m[1..2] { zk = other/chronos }
                                     ^^^^^^^^^^^^^ differs from /etc/mesos/zk`,
-  good: "cluster c { os = centos7 }\nframework chronos on m[1..2]",
+  good: "cluster c { os = centos7 }\nframework chronos on m[1..2] { zk = main/chronos }",
   ...fromWords,
 });

@@ -24,6 +24,13 @@ export function isRequired({ required, facts }: Option, member: Member): boolean
   return required || facts.requiredIf?.some((condition) => applies(condition, member)) === true;
 }
 
+/** Whether the cluster file leaves the option to a default that it must not rely on. */
+export function hasUnsafeDefault(facts: OptionFacts, member: Member): boolean {
+  if (facts.unsafeDefault === undefined || isInvalid(member, facts)) return false;
+  const setting = settingOf(member, facts.name);
+  return setting?.keySpan === undefined && applies(facts.unsafeDefault, member, setting);
+}
+
 /** Whether the certificate must contain the address of the member's node. */
 export function verifiesAddress({ verified }: CertificateFacts, member: Member): boolean {
   if (verified === undefined) return false;

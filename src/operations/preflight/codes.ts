@@ -80,7 +80,7 @@ export const javaMismatch = declare<Words>({
 
 \`mesosc check\` infers the version from the operating system, and reports \`java-unsupported\`. Preflight reads it from the installation in \`jvm { home }\`, or else from the \`java\` that the start script finds.`,
   bad: `
-framework chronos on m[1..2] { jvm { home = "/usr/lib/jvm/default-java" } }`,
+framework chronos on m[1..2] { jvm { home = "/usr/lib/jvm/default-java" }  zk_path = "/chronos" }`,
   good: ["default-java", "temurin-8-jre-amd64"],
   ...fromWords,
 });

@@ -71,6 +71,7 @@ function rowsOf(
     ...each("default", description.default, ({ value }) => shownValue(value, unit)),
     ...each("format", description.format, ({ value }) => formats[value] ?? value),
     ...one("mesosc sets", describeDefault(target, description.name, version)),
+    ...one("no safe default", target.options.get(description.name)?.unsafeDefault?.why),
     ...one("do not set", managed),
     ...each("values", joinedByVersion(description.words), ({ name }) => name),
     ...each("fields", joinedByVersion(description.fields), ({ name }) => name),

@@ -209,8 +209,15 @@ options:
         why: Mesos-DNS doesn't forward requests with `externalOn = false`
         sources:
           - "mesosphere/mesos-dns: records/config.go (SetConfig)"
-    notes:
-      - text: The default is 8.8.8.8.
+    default:
+      - { value: '["8.8.8.8"]' }
+    unsafeDefault:
+      unless: { option: externalOn, is: "false" }
+      why: Mesos-DNS would send all lookups outside its own domain, including your internal names, to Google's 8.8.8.8
+      help: list the addresses of your own DNS servers in `resolvers`, or set `resolvers = [8.8.8.8]` to use Google's
+      keep: "[8.8.8.8]"
+      sources:
+        - "mesosphere/mesos-dns: records/config.go (readConfig)"
 
   - name: zoneResolvers
     summary: DNS servers for specific domains

@@ -179,7 +179,7 @@ const configure: Readonly<Record<Kind, Configure>> = {
   },
   "mesos-dns"(role, index, cluster, random) {
     findMasters(role, cluster, random);
-    Object.assign(role.settings, { port: `${8053 + index}`, httpPort: `${8123 + index}` });
+    Object.assign(role.settings, { port: `${8053 + index}`, httpPort: `${8123 + index}`, resolvers: "[10.0.9.53]" });
   },
   "mesos-compose": (role, index) => configureHttpFramework(role, 10_000 + index),
   m3s: (role, index) => configureHttpFramework(role, 10_100 + index),

@@ -130,6 +130,8 @@ function printHead({ kind, name }: Role): string {
 function printRole(cluster: Cluster, role: Role): string {
   const { tag, hosts, observers, ids, selectorStyle } = role;
   const settings = { ...role.settings };
+  // Like any other framework without `zk`, it uses the masters' ensemble. Unlike the others, it has to state its path.
+  if (role.kind === "chronos" && role.name === undefined && !("zk" in settings)) settings["zk_path"] ??= "/chronos";
   if (observers.length > 0) settings["observers"] = `[${printSelector(cluster, observers, "list")}]`;
   if (ids.length > 0)
     settings["ids"] = `{ ${ids.map(({ host, id }) => `${nameOf(cluster, host)}: ${id}`).join(", ")} }`;

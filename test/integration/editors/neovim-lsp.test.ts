@@ -175,7 +175,6 @@ describe.each(neovims)("$name", ({ program, isInstalled }) => {
       ["version-vulnerable", 4, 26, 3],
       ["version-end-of-life", 4, 41, 3],
       ["tasks-unrestricted", 12, 1, 3],
-      ["state-path-differs", 21, 1, 3],
       ["framework-single", 21, 23, 3],
     ]);
 

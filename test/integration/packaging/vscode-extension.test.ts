@@ -37,7 +37,6 @@ test("the extension starts the bundled mesosc and shows the diagnostics of `chec
     expect.stringContaining("Mesos 0.23.0 reached its end of life"),
     expect.stringContaining("nothing deletes the old log files"),
     expect.stringContaining("can run or kill tasks"),
-    expect.stringContaining("framework chronos stores its state in /chronos"),
     expect.stringContaining("framework chronos runs only on master1"),
   ]);
   expect([...record.languageFeatures]).toEqual(

@@ -161,7 +161,7 @@ describe.each(["mesosphere", "tarball"] as const)("from %s", (packaging) => {
     const start = await compiled(
       { chronos, mesos: "1.11.0" },
       packaging,
-      "masters on m1\nframework chronos on m1 { failover_timeout = 7d  mesos_task_mem = 256  mail_ssl = true }",
+      "masters on m1\nframework chronos on m1 { failover_timeout = 7d  mesos_task_mem = 256  mail_ssl = true  zk_path = /chronos }",
     );
     const { args } = await start("m1", "chronos");
     const options = readOptions(optionsOf("chronos", chronos), readJavaCommand(args).args);

@@ -63,6 +63,7 @@ framework chronos on z3 {
   jvm { heap = 128MB }
   environment { ${java8} ${environment} }
   ${chronos}
+  zk_path = /chronos
 }
 `;
 }

@@ -68,7 +68,7 @@ describe("values cannot become code", () => {
     const clusterFile = `cluster c { os = ${os} }\nnode m[1..3] at 10.0.0.[1..3]\nnode s1 at 10.0.1.1\nensemble main on m[1..3]
 masters on m[1..3] { cluster = "${nasty}"  environment { X = "${nasty}" } }
 agents on s1 { packaging = tarball  attributes { rack = r1 }  environment { X = "${nasty}" } }
-framework chronos on m[1..2] { packaging = tarball  jvm { version = 8 }  mesos_framework_name = "${nasty}"  environment { X = "${nasty}" } }\n`;
+framework chronos on m[1..2] { packaging = tarball  jvm { version = 8 }  mesos_framework_name = "${nasty}"  environment { X = "${nasty}" }  zk_path = /chronos }\n`;
     const { checked, diagnostics } = analysisOf(clusterFile);
     expect(diagnostics.map(({ code }) => code.code)).toEqual(os === "debian7" ? ["service-not-enabled"] : []);
     if (checked === undefined) throw new Error("the cluster has errors");

@@ -142,7 +142,7 @@ test("information waits until the errors are fixed", () => {
 });
 
 describe("risky defaults are announced", () => {
-  const settings = settingsWith("tasks-unrestricted", "state-path-differs");
+  const settings = settingsWith("tasks-unrestricted");
   const credentials = 'credentials = [{ principal: a, secret: secret("env:X") }]';
   const authenticated = `${credentials}  authenticate_frameworks = true  authenticate_http_frameworks = true  http_framework_authenticators = basic`;
   const announced = (text: string): string[] =>
@@ -154,12 +154,6 @@ describe("risky defaults are announced", () => {
       expect.stringContaining("missing: `authenticate_http_readwrite`"),
     ]);
     expect(announced(mesos("", "", "firewall = nftables")).join()).not.toContain("tasks-unrestricted");
-  });
-
-  test("Chronos gets a different path from its own", () => {
-    const chronos = (more: string): string => announced(`${mesos("")}framework chronos on m[1..2] { ${more} }`).join();
-    expect(chronos("")).toContain("not in /chronos/state");
-    expect(chronos("zk = main/chronos")).not.toContain("state-path-differs");
   });
 });
 

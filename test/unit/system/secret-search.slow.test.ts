@@ -12,7 +12,7 @@ import { reveal, Secret } from "../../../src/support/secret.ts";
 import type { DaemonTarget } from "../../../src/compiler/targets/target.ts";
 import { linkedBuiltinTargets } from "../../../src/compiler/workspace/workspace.ts";
 import { analysisOf } from "../../helpers/analyze.ts";
-import { packagingSettings } from "../../helpers/init.ts";
+import { packagingSettings, requiredSettings } from "../../helpers/init.ts";
 import { isFull, someOf } from "../../helpers/fuzz.ts";
 
 const MARK = "never-to-be-seen";
@@ -31,7 +31,7 @@ function clusterWith(target: DaemonTarget, packaging: string, block: string): st
 let s = secret("env:S")
 node m1 at 10.0.0.1
 ${roles.join("\n")}
-${head} on m1 { ${packagingSettings(target, packaging)}  ${block} }
+${head} on m1 { ${packagingSettings(target, packaging)}  ${requiredSettings(target, block)}  ${block} }
 `;
 }
 

@@ -46,7 +46,7 @@ framework marathon on m[1..2] {
   mesos_authentication = true  mesos_authentication_principal = "m"  mesos_authentication_secret_file = secret("env:FILE")
   environment { TOKEN = secret("env:WEBENV") }
 }
-framework chronos on m[1..2] { http_credentials = secret("env:CHRONOS") }
+framework chronos on m[1..2] { http_credentials = secret("env:CHRONOS")  zk_path = /chronos }
 framework singularity on m3 { environment { TOKEN = secret("env:UNIT") } }
 let SECRET = secret("env:WEB")
 `;

@@ -22,10 +22,10 @@ The new role takes effect when another master becomes the leader, which could ot
   bad: {
     before: `
 cluster c { os = centos7  versions { mesos = 1.1.0 } }
-framework chronos on m[1..2] { mesos_role = jobs }`,
+framework chronos on m[1..2] { mesos_role = jobs  zk_path = "/chronos" }`,
     "cluster.mesos": `
 cluster c { os = centos7  versions { mesos = 1.1.0 } }
-framework chronos on m[1..2] { mesos_role = batch }
+framework chronos on m[1..2] { mesos_role = batch  zk_path = "/chronos" }
                                             ^^^^^ was jobs`,
   },
   good: ["= batch", "= jobs"],

@@ -20,9 +20,9 @@ export default declareCheck({
 cluster c { os = centos7 }
 let ZK = secret("env:ZK")
 masters on m[1..3] { zk = $ZK }
-framework chronos on m[1..2]  # mesosc: allow secret-exposed nobody else has an account
+framework chronos on m[1..2] { zk_path = "/chronos" }  # mesosc: allow secret-exposed nobody else has an account
 ^^^^^^^^^^^^^^^^^ /etc/mesos/zk contains credentials`,
-  good: ["m[1..2]", "m[1..2] { packaging = tarball }"],
+  good: ["zk_path", "packaging = tarball  zk_path"],
   context: { environment: { ZK: "zk://u:p@10.0.0.1:2181,10.0.0.2:2181,10.0.0.3:2181/mesos" } },
   *run({ frameworks }) {
     for (const role of frameworks) {

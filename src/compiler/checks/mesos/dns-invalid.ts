@@ -37,7 +37,7 @@ export default declareRoleCheck({
   title: "invalid Mesos-DNS list or zone",
   why: `Mesos-DNS validates its configuration at startup, and exits if a master has no port, or if \`masters\`, \`resolvers\` or \`IPSources\` contains a duplicate. Each zone in \`zoneResolvers\` needs a valid name and at least one resolver, and must not overlap with another zone or with \`domain\`.`,
   bad: `
-framework mesos-dns on m[1..2] { masters = ["10.0.0.1"] }
+framework mesos-dns on m[1..2] { masters = ["10.0.0.1"]  resolvers = [10.0.0.53] }
                                              ^^^^^^^^ add the port, such as \`:5050\``,
   good: ['"10.0.0.1"]', '"10.0.0.1:5050"]'],
   *checkRole(role) {

@@ -16,7 +16,7 @@ export default declareCheck({
 mesosc does not report this for a cluster with a single master, which is most likely a test cluster.`,
   bad: `
 cluster c { os = centos7 }
-framework chronos on m1 { http_port = 4400 }
+framework chronos on m1 { http_port = 4400  zk_path = "/chronos" }
                      ^^ no standby`,
   good: ["m1", "m[1..2]"],
   *run(cluster) {

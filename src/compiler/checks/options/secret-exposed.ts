@@ -36,6 +36,7 @@ framework chronos on m[1..2] {
   packaging        = tarball
   http_credentials = secret("env:OPERATOR")
                      ^^^^^^^^^^^^^^^^^^^^^^ visible in the process list
+  zk_path = "/chronos"
 }`,
   good: 'framework marathon on m[1..2] { http_credentials = secret("env:OPERATOR") }',
   context: { environment: { OPERATOR: "operator:s3cr3t" } },

@@ -30,7 +30,7 @@ masters on m[1..3] {
     LIBPROCESS_SSL_CERT_FILE = "/etc/mesos/cert.pem"
   }
 }
-framework mesos-dns on m[1..2] { mesosHTTPSOn = true }`,
+framework mesos-dns on m[1..2] { mesosHTTPSOn = true  resolvers = [10.0.0.53] }`,
   good: [
     "ENABLED   = true",
     'ENABLED   = true\n    LIBPROCESS_SSL_CIPHERS   = "ECDHE-RSA-AES128-GCM-SHA256:AES128-SHA"',

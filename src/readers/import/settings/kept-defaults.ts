@@ -4,10 +4,11 @@
 import type { Option } from "../../../compiler/catalog/option.ts";
 import { isIPv4 } from "../../../compiler/catalog/ip-address.ts";
 import type { Member, Setting as MemberSetting } from "../../../compiler/model/cluster.ts";
-import { isRequired } from "../../../compiler/model/conditions.ts";
+import { hasUnsafeDefault, isRequired } from "../../../compiler/model/conditions.ts";
 import { environmentOf, optionsVariable } from "../../../compiler/model/java/java-environment.ts";
 import { layoutOf } from "../../../compiler/model/layout-of.ts";
 import { optionOf } from "../../../compiler/model/member-settings.ts";
+import { optionsWith } from "../../../compiler/model/option-relations.ts";
 import { isWritten } from "../../../compiler/model/spans.ts";
 import { replacementsOf } from "../../../compiler/targets/defaults.ts";
 import { groupBy } from "../../../support/group-by.ts";
@@ -72,12 +73,15 @@ function assumedOptions({ daemon, member }: LinkedMember): readonly MemberSettin
     .filter((setting) => !isWritten(setting));
 }
 
-/** The options that mesosc derives, and that the daemon runs without. */
+/** The options that mesosc derives or requires, and that the daemon runs without. */
 function addedOptions(daemon: ImportedDaemon, member: Member): readonly Option[] {
   const added: Option[] = [];
-  for (const name of Object.keys(daemon.target.derived)) {
-    const isDerived = member.settings.has(name) || member.invalidOptions.has(name);
-    const option = isDerived ? optionOf(member, name) : undefined;
+  const derived = Object.keys(daemon.target.derived).filter(
+    (name) => member.settings.has(name) || member.invalidOptions.has(name),
+  );
+  const required = optionsWith(daemon.target, "unsafeDefault").filter((facts) => hasUnsafeDefault(facts, member));
+  for (const name of new Set([...derived, ...required.map((facts) => facts.name)])) {
+    const option = optionOf(member, name);
     const replacements = replacementsOf(daemon.target, name);
     if (option !== undefined && ![name, ...replacements].some((each) => isGiven(each, daemon, member)))
       added.push(option);

@@ -3,6 +3,7 @@ import type { Option } from "../../../compiler/catalog/option.ts";
 import { readText } from "../../../compiler/catalog/types.ts";
 import { splitZkUrl } from "../../../compiler/catalog/zk-url.ts";
 import type { Ensemble, Member } from "../../../compiler/model/cluster.ts";
+import { hasUnsafeDefault } from "../../../compiler/model/conditions.ts";
 import { isSameValue, withHosts, type HostName } from "../../records/compare-values.ts";
 import type { RecordValue } from "../../../compiler/record/record.ts";
 import { isServerKey } from "../../../compiler/record/server-line.ts";
@@ -90,7 +91,7 @@ function convertOption(
 /** Whether the cluster file has the same effect without a setting for the option. */
 function isRedundant(option: Option, configured: RecordValue, member: Member, hostName: HostName): boolean {
   const draftValue = optionValue(member, option.name);
-  if (draftValue === undefined) return false;
+  if (draftValue === undefined || hasUnsafeDefault(option.facts, member)) return false;
   return isSameValue(configured, withHosts(draftValue, hostName)) === true && !disablesDerivation(option, member);
 }
 

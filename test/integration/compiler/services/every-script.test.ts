@@ -15,7 +15,7 @@ ensemble main on m[1..3] { packaging = tarball  user = zookeeper }
 masters on m[1..3]
 agents on m1 { packaging = tarball }
 framework marathon on m[1..3]
-framework chronos on m[1..3]
+framework chronos on m[1..3] { zk_path = /chronos }
 `;
 
 const services = ["zookeeper", "mesos-master", "mesos-agent", "marathon", "chronos"];

@@ -40,7 +40,7 @@ node m[1..3] at 10.0.0.[1..3]
 ensemble main on m[1..3] { packaging = tarball }
 masters on m[1..3]
 framework marathon on m[1..3]
-framework chronos on m[1..3]
+framework chronos on m[1..3] { zk_path = /chronos }
 `;
 
 /** Stubs for the operating system's scripts, which provide the facilities that ours require. */

@@ -16,6 +16,7 @@ const fixable: readonly string[] = [
   "class-unknown",
   "comment-in-value",
   "default-recommended",
+  "default-unsafe",
   "directive-name-unknown",
   "ensemble-even",
   "ensemble-observers",

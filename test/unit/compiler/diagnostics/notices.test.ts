@@ -34,7 +34,6 @@ describe("the ranking", () => {
     expect([exitCode, ...headings(messages)]).toEqual([
       0,
       "information[tasks-unrestricted]",
-      "information[state-path-differs]",
       "information[framework-single]",
       `note: the cluster runs ${versions}; run \`mesosc check\` for details`,
     ]);
@@ -42,9 +41,9 @@ describe("the ranking", () => {
 
   test("the picture has the same findings", async () => {
     const { results } = await run("graph", walkthrough);
-    expect(results).toContain("4 findings");
+    expect(results).toContain("3 findings");
     expect(results).toContain("1, information: anyone who can connect");
-    expect(results).toContain(`4, information: the cluster runs ${versions}`);
+    expect(results).toContain(`3, information: the cluster runs ${versions}`);
   });
 
   test("security comes first, wherever it is in the file, and in a plan too", async () => {
@@ -76,7 +75,7 @@ agents on m1 { work_dir = "/srv/agent" }`;
 
 describe("a setting that changes nothing", () => {
   /** These notices only ask the author to state a value that mesosc would otherwise assume. */
-  const answers: Readonly<Record<string, string>> = { "version-unpinned": "version", "state-path-differs": "zk_path" };
+  const answers: Readonly<Record<string, string>> = { "version-unpinned": "version" };
 
   /** The value that each setting already has, whether mesosc derived it or it is the daemon's default. */
   function currentValues(member: Member): ReadonlyMap<string, string> {
@@ -142,17 +141,15 @@ describe("in text", () => {
   test("each notice takes one line, after the frames of the warnings", async () => {
     const [frame = "", notices = "", summary] = (await run("check", withWarning)).results.split("\n\n");
     expect(frame).toMatch(/^warning\[.*\n.*┌─ cluster.mesos/);
-    expect(notices.split("\n")).toHaveLength(7);
+    expect(notices.split("\n")).toHaveLength(6);
     for (const line of notices.split("\n"))
       expect(line).toMatch(/^information\[[a-z-]+\]: .* \(cluster.mesos:\d+:\d+\)$/);
-    expect(summary).toBe("1 warning, 7 notices; for details, run `mesosc explain CODE FILE`\n");
+    expect(summary).toBe("1 warning, 6 notices; for details, run `mesosc explain CODE FILE`\n");
   });
 
   test("`explain` shows the source line and the help for a cluster file", async () => {
-    const { results } = await run("explain state-path-differs cluster.mesos", walkthrough);
-    expect(results).toMatch(
-      /In cluster.mesos:\n\n.*\n.*\n21│ framework chronos.*\n.*\n.*set `zk = main\/chronos\/state`/,
-    );
+    const { results } = await run("explain framework-single cluster.mesos", walkthrough);
+    expect(results).toMatch(/In cluster.mesos:\n\n.*\n.*\n21│ framework chronos.*\n.*\n.*= help: .*master2/);
     expect((await run("explain quorum-wrong cluster.mesos", walkthrough)).results).toContain(
       "doesn't report quorum-wrong",
     );

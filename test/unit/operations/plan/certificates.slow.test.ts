@@ -308,7 +308,8 @@ describe("`tls = true`", () => {
 });
 
 describe("Mesos and its frameworks", () => {
-  const withChronos = (tls = "tls = true"): string => `${mesos(tls)}framework chronos on z1 { ${tls} }\n`;
+  const withChronos = (tls = "tls = true"): string =>
+    `${mesos(tls)}framework chronos on z1 { ${tls}  zk_path = /chronos }\n`;
 
   async function mayDisconnect(project: Project): Promise<boolean> {
     await project.compile();

@@ -11,7 +11,7 @@ import { recordOf } from "../../../../src/compiler/record/record-of.ts";
 import { analysisOf } from "../../../helpers/analyze.ts";
 import { fewOf, runs } from "../../../helpers/fuzz.ts";
 import { importAgain } from "../../../helpers/import-again.ts";
-import { targets } from "../../../helpers/init.ts";
+import { requiredSettings, targets } from "../../../helpers/init.ts";
 import { hasInvisibleValue, validCluster } from "../../../helpers/valid-cluster.ts";
 import { importHosts, unit, zooKeeperHost } from "./hosts.ts";
 
@@ -66,6 +66,7 @@ const layouts = [...targets.daemons.values()].flatMap((target) =>
         ${target.role === "ensemble" ? "" : 'ensemble main { servers = ["10.0.0.9:2181"] }'}
         ${head} on m1 {
           packaging = ${packaging}
+          ${requiredSettings(target)}
           ${layout.ofPlatform === true ? "" : `version = ${version}`}
           ${target.options.has("MESOS_MASTER") ? 'MESOS_MASTER = "10.0.0.9:5050"' : ""}
           ${target.options.has("master") ? "master = main/mesos" : ""}

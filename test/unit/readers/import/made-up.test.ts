@@ -9,7 +9,7 @@ import { reveal } from "../../../../src/support/secret.ts";
 import type { LayoutFacts, DaemonTarget } from "../../../../src/compiler/targets/target.ts";
 import { analysisOf } from "../../../helpers/analyze.ts";
 import { fewOf } from "../../../helpers/fuzz.ts";
-import { packagingSettings, platformNamed, targets } from "../../../helpers/init.ts";
+import { packagingSettings, platformNamed, requiredSettings, targets } from "../../../helpers/init.ts";
 
 const layouts = ["debian12", "debian7", "ubuntu14.04", "centos6"].flatMap((os) =>
   [...targets.daemons.values()].flatMap((program) =>
@@ -40,6 +40,7 @@ function treeOf(program: DaemonTarget, packaging: string, layout: LayoutFacts, o
     ${program.role === "ensemble" ? "" : 'ensemble main { servers = ["10.0.0.9:2181"] }'}
     ${head[program.role]} on m1 {
       ${packagingSettings(program, packaging)}
+      ${requiredSettings(program)}
       ${layout.ofPlatform === true ? "" : `version = ${version}`}
       ${master}
       ${program.options.has("master") ? "master = main/mesos" : ""}

@@ -38,7 +38,7 @@ const defaults: Configuration = {
   masters: { version: "1.8.1" },
   agents: { version: "1.8.1" },
   marathon: { version: "1.7.236" },
-  chronos: { version: "3.0.2", packaging: "tarball" },
+  chronos: { version: "3.0.2", packaging: "tarball", zk_path: "/chronos" },
 };
 
 export function clusterFile(configuration: Configuration): string {

@@ -1,0 +1,37 @@
+// default-unsafe: an option without which a daemon starts, but may lose its state or disclose data.
+import { hasUnsafeDefault } from "../../model/conditions.ts";
+import { optionsWith } from "../../model/option-relations.ts";
+import { roleTitle } from "../../model/role-title.ts";
+import { declareRoleCheck } from "../check.ts";
+import { addSetting } from "../fixes.ts";
+import { targetAdvice } from "../member-advice.ts";
+
+export default declareRoleCheck({
+  code: "default-unsafe",
+  severity: "error",
+  isAssumption: true,
+  // Existing files have the daemon's own defaults, which `import` writes down.
+  existingFiles: false,
+  title: "option without a safe default",
+  why: `For a few options, no value is right for every cluster, and the daemon doesn't report a wrong one. With a different \`zk_path\` from the one that it has used, Chronos starts without its jobs. Without \`resolvers\`, Mesos-DNS sends the names that your hosts look up to a public DNS server. So the cluster file has to set these options.
+
+If mesosc has deployed the cluster without the option, the quick fix writes the value that is in use. For any other running cluster, \`mesosc import\` writes it. Commands that deploy nothing, such as \`status\`, \`restart\` and \`restore\`, work in spite of this error.`,
+  bad: `
+framework chronos on m[1..2] { jvm { version = 8 } }
+^^^^^^^^^^^^^^^^^ no \`zk_path\``,
+  good: ["jvm {", 'zk_path = "/chronos"  jvm {'],
+  *checkRole(role, cluster) {
+    for (const facts of optionsWith(role.target, "unsafeDefault")) {
+      const member = role.members.find((each) => hasUnsafeDefault(facts, each));
+      if (member === undefined || facts.unsafeDefault === undefined) continue;
+      const { why, help, keep } = facts.unsafeDefault;
+      yield {
+        span: role.span,
+        message: `${roleTitle(role)} has to set \`${facts.name}\`: ${why}`,
+        label: `no \`${facts.name}\``,
+        help: targetAdvice(cluster, member, help),
+        fix: addSetting(role, `${facts.name} = ${keep}`),
+      };
+    }
+  },
+});

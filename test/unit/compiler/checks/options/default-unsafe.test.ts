@@ -1,0 +1,67 @@
+// The defaults of frameworks: the unsafe ones are replaced or removed, and a running cluster can keep them.
+import { describe, expect, test } from "vitest";
+import { messageOf } from "../../../../../src/compiler/diagnostics/describe.ts";
+import { applyEdits } from "../../../../../src/compiler/diagnostics/fixes.ts";
+import { analysisOf, diagnosticsOf, settingsWith } from "../../../../helpers/analyze.ts";
+import { importAgain } from "../../../../helpers/import-again.ts";
+
+const cluster = (framework: string): string => `cluster c { os = centos7  versions { mesos = 1.11.0 } }
+node m[1..3] at 10.0.0.[1..3]
+ensemble main on m*
+masters on m*
+framework ${framework}
+`;
+
+const found = (source: string) => diagnosticsOf(source).filter(({ code }) => code.code === "default-unsafe");
+
+const valueOf = (source: string, option: string): string | undefined =>
+  analysisOf(source).checked?.roles.at(-1)?.members[0]?.settings.get(option)?.text;
+
+describe("an option without a safe default", () => {
+  test.each([
+    ["chronos on m[1..2]", "zk_path", "/chronos"],
+    ['chronos on m[1..2] { zk_hosts = "10.0.0.1:2181,10.0.0.2:2181,10.0.0.3:2181" }', "zk_path", "/chronos"],
+    ["chronos on m[1..2] { on m1 { zk = main/chronos } }", "zk_path", "/chronos"],
+    ["mesos-dns on m1", "resolvers", '["8.8.8.8"]'],
+    ["mesos-dns on m1 { externalOn = true }", "resolvers", '["8.8.8.8"]'],
+  ])("is an error in %s, whose fix keeps the value", (framework, option, value) => {
+    const source = cluster(framework);
+    const [error, ...others] = found(source);
+    expect([error?.code.severity, others]).toEqual(["error", []]);
+    if (error?.fix === undefined) throw new Error("the error has no fix");
+    expect(messageOf(error)).toContain(`has to set \`${option}\``);
+    expect(valueOf(applyEdits(error.span.source, error.fix.edits), option)).toBe(value);
+  });
+
+  test.each([
+    "chronos on m[1..2] { zk = main/chronos }",
+    'chronos on m[1..2] { zk_path = "/chronos/state" }',
+    "chronos as batch on m[1..2]",
+    "mesos-dns on m1 { resolvers = [10.0.0.53] }",
+    "mesos-dns on m1 { externalOn = false }",
+  ])("isn't missing in %s", (framework) => {
+    expect(found(cluster(framework))).toEqual([]);
+  });
+
+  test.each([
+    ["chronos on m[1..2]", /zk_path += "\/chronos"/],
+    ["mesos-dns on m1", /resolvers += .*8\.8\.8\.8/],
+  ])("is written by import for %s", async (framework, setting) => {
+    const { severities, ...rest } = settingsWith();
+    const settings = { ...rest, severities: new Map([...severities, ["default-unsafe", "off"] as const]) };
+    const { checked } = analysisOf(cluster(framework), { settings });
+    const { text = "", comparison } = checked === undefined ? {} : await importAgain(checked);
+    expect(text).toMatch(setting);
+    expect(found(text)).toEqual([]);
+    expect(comparison?.flatMap(({ differences }) => differences)).toEqual([]);
+  });
+});
+
+test("M3s doesn't log its tasks, which contain passwords", () => {
+  expect(valueOf(cluster('m3s on m1 { MESOS_MASTER = "10.0.0.1:5050" }'), "LOGLEVEL")).toBe("info");
+});
+
+test("the jobs of an old Chronos survive its downtime and the restart of an agent", () => {
+  const source = cluster("chronos on m1 { version = 2.1.0  packaging = tarball  zk = main/chronos }");
+  expect([valueOf(source, "failover_timeout"), valueOf(source, "mesos_checkpoint")]).toEqual(["604800", "true"]);
+});
