@@ -48,7 +48,7 @@ test.each([...targets.inits.keys()])("the files of every packaging have the head
 });
 
 const ensemble = (settings: string, cluster = "os = debian12"): string => `cluster c { ${cluster} }
-node z[1..3] at 10.0.0.[1..3]
+node z1 at "z1.example.com" { ip = 10.0.0.1 }
 ensemble main on z* { ${settings} }`;
 
 const users = 'users { app = secret("env:PASSWORD") }';
@@ -56,7 +56,7 @@ const users = 'users { app = secret("env:PASSWORD") }';
 test.each([
   ensemble(users),
   ensemble('peer_users { peer = secret("env:PASSWORD") }'),
-  ensemble('kerberos { principal = "zookeeper/main@EXAMPLE.COM"  peers = false  keytab = "/etc/zookeeper.keytab" }'),
+  ensemble('kerberos { principal = "zookeeper/_HOST@EXAMPLE.COM"  keytab = "/etc/zookeeper.keytab" }'),
   ensemble('packaging = tarball  version = 3.9.3  environment { TOKEN = secret("env:PASSWORD") }'),
   ...["systemd", "sysv"].map(
     (
