@@ -4,6 +4,7 @@ import type { Diagnostic } from "../../src/compiler/diagnostics/code.ts";
 import { describe, messageOf, helpOf } from "../../src/compiler/diagnostics/describe.ts";
 import { applyFix } from "../../src/compiler/diagnostics/fixes.ts";
 import { analysisOf, offByDefault, settingsWith, type Given } from "./analyze.ts";
+import { withoutStatements } from "./test-run.ts";
 import { applyRemedy, type Texts } from "./apply-remedy.ts";
 import { proseHelp } from "./prose-help.ts";
 
@@ -38,6 +39,22 @@ export function followHelp(
   isWanted: (code: string, help: string) => boolean,
   hidden: ReadonlySet<string> = new Set(),
 ): readonly Outcome[] {
+  // Most test clusters omit `os` or a version. Those errors would hide all notices, so their help is followed separately.
+  const others = offByDefault.filter((code) => !withoutStatements.has(code));
+  const isWantedStatement = (code: string, help: string): boolean =>
+    withoutStatements.has(code) && isWanted(code, help);
+  return [
+    ...followWith(files, { ...context, settings: settingsWith(...others) }, isWanted, hidden),
+    ...followWith(files, { ...context, settings: settingsWith(...offByDefault) }, isWantedStatement, hidden),
+  ];
+}
+
+function followWith(
+  files: Texts,
+  context: Given,
+  isWanted: (code: string, help: string) => boolean,
+  hidden: ReadonlySet<string>,
+): readonly Outcome[] {
   // Help uses these names for the secrets that the user has to provide.
   const environment = {
     NAME: "Xk7Qm2pLw9",
@@ -46,7 +63,7 @@ export function followHelp(
     USER_AND_PASSWORD: "admin:Xk7Qm2pLw9",
     ...context.environment,
   };
-  const given = { ...context, environment, settings: settingsWith(...offByDefault) };
+  const given = { ...context, environment };
   const before = analysisOf(files, given).diagnostics;
   return before.flatMap((diagnostic) => {
     const { code, help } = describe(diagnostic);

@@ -77,7 +77,7 @@ function isUnpinned({ member: { versionOrigin, version, role }, layout }: Versio
   return layout.ofPlatform === true ? mustBeNamed(role.target, version) : role.target.requiresVersion;
 }
 
-/** The version for a new cluster: the recommended one if the hosts can install and run it, or else the newest that they can. */
+/** The version for a new cluster: the newest that the hosts can run. For a framework, the newest that is packaged for them. */
 function adviseCurrent(
   cluster: Cluster,
   { member, members, layout }: VersionInUse,
@@ -95,7 +95,7 @@ function adviseCurrent(
     ([first]) => first,
   );
   const running = candidates.filter((version) => hosts.every((each) => supportsCgroups(withRelease(each, version))));
-  const best = layout.ofPlatform === true ? running[0] : recommendedVersion(members, running)?.version;
+  const best = member.role.kind === "framework" ? recommendedVersion(members, running)?.version : running[0];
   return versionAdvice(cluster, members, best ?? member.release);
 }
 
