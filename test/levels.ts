@@ -297,6 +297,12 @@ const areaParts: readonly Part[] = [
     ...scenarios("corrupt-log lost-majority"),
   },
   {
+    name: "lost-writes",
+    contents: "ZooKeeper's defects that lose writes, with and without the generated settings",
+    area: ["targets/zookeeper/{target.yaml,options/storage.yaml}", "src/compiler/link/roles/derive.ts"],
+    ...scenarios("lost-writes"),
+  },
+  {
     name: "clients",
     contents: "Kafka, Solr, ClickHouse and Patroni, in every mode",
     area: [

@@ -11,6 +11,8 @@ zookeeper_settings:
   4lw.commands.whitelist: srvr,ruok,mntr,stat,isro
   admin.enableServer: "false"
   autopurge.purgeInterval: 24
+  forceSnapshotSync: "true"
+  snapshotSizeFactor: -1
 
 zookeeper_service:
   name: zookeeper

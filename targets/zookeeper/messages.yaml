@@ -1178,6 +1178,20 @@ messages:
     cause: a client or a load balancer closed its connection abruptly
     help: This is harmless for session 0x0, which is usually a health check that only connects to the port
 
+  - text: Forcing snapshot sync - should not see this in production
+    since: 3.5.5
+    inconclusive: true
+    cause: the leader sends a snapshot to a follower, because `forceSnapshotSync` is set
+    help: >-
+      This is expected. mesosc sets the option for versions that can otherwise lose acknowledged writes; see
+      `mesosc explain forceSnapshotSync`
+
+  - text: "Unhandled scenario for peer sid: … txnLogSyncEnabled=false"
+    since: 3.6.0
+    inconclusive: true
+    cause: the leader sends a snapshot to a follower that is far behind, because `snapshotSizeFactor` is -1
+    help: This is expected. A sync from the leader's log files can lose acknowledged writes
+
   - text: Too busy to snap, skipping
     cause: the previous snapshot is still being written, because the disk is slow
     help: Move the data to a faster disk, or raise `snapCount`

@@ -264,6 +264,34 @@ derived:
   authProvider.sasl: { value: org.apache.zookeeper.server.auth.SASLAuthenticationProvider, with: users }
   sessionRequireClientSASLAuth: { value: true, with: users }
   fips-mode: { value: false, with: users, since: 3.9.6 }
+  # test/scenarios/lost-writes.scenario.ts reproduces these three defects.
+  snapshotSizeFactor:
+    value: -1
+    prevents:
+      # A server that receives a snapshot keeps its older log. As a leader, it syncs followers from that log.
+      - name: a gap in the leader's log
+        versions: [{ since: 3.5.0 }]
+        unless:
+          - { option: snapshotSizeFactor, like: ^- }
+          - &snapshot-sync { option: forceSnapshotSync, is: "true" }
+        sources:
+          - "apache/zookeeper@release-3.9.5: zookeeper-server/src/main/java/org/apache/zookeeper/server/quorum/LearnerHandler.java (syncFollower)"
+  forceSnapshotSync:
+    value: true
+    prevents:
+      # A follower records the new epoch before it logs the leader's transactions. After a crash, it can win an election.
+      - name: ZOOKEEPER-4785
+        versions: [{ since: 3.4.10, until: 3.4.14 }, { since: 3.5.3, until: 3.8.4 }, { since: 3.9.0, until: 3.9.1 }]
+        unless: *snapshot-sync
+        sources:
+          - https://github.com/apache/zookeeper/commit/c164ee454 (ZOOKEEPER-2678, the cause, in 3.4.10 and 3.5.3)
+          - https://github.com/apache/zookeeper/commit/34f292924 (the fix, in 3.8.5 and 3.9.2)
+      # A follower doesn't cache the transactions of a diff. As a leader, it omits them from its own diffs.
+      - name: ZOOKEEPER-4925
+        versions: [{ since: 3.9.3, until: 3.9.3 }]
+        unless: *snapshot-sync
+        sources:
+          - https://github.com/apache/zookeeper/commit/685048a7b (the fix, in 3.9.4)
 
 features:
   metrics:
@@ -880,7 +908,7 @@ rollout:
     log_noise: >-
       Processing srvr command|(Accepted|Closed) socket connection|ZooKeeperServer not running|Exception reading or
       writing challenge|Refusing session request|Empty client certificate chain|Error occurred while purging|maxCnxns is
-      not configured|[ .]contextPath|Got zxid
+      not configured|[ .]contextPath|Got zxid|Forcing snapshot sync|txnLogSyncEnabled=false
     # A member of an ensemble logs the first message for every unreadable file. A standalone server logs only the exception.
     # From FileTxnLog, FileSnap, FileTxnSnapLog and QuorumPeer.loadDataBase. Verified with 3.8.0.
     log_corruption: >-

@@ -140,6 +140,8 @@ describe.skipIf(lacks(...bootedHosts, "java", "zookeeper"))("a running cluster",
         initLimit               = unset
         syncLimit               = unset
         autopurge.purgeInterval = 0
+        snapshotSizeFactor      = 0.33
+        forceSnapshotSync       = false
         service { restart_delay = 7s  open_files = 9000 }
       }
 

@@ -30,6 +30,7 @@ export const offByDefault = [
   "logs-unpruned",
   "os-assumed",
   "runs-as-root",
+  "sync-unsafe",
   "tasks-unrestricted",
   "user-required",
   "version-end-of-life",

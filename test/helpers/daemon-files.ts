@@ -53,7 +53,7 @@ export async function checkFiles(files: Files, words: readonly string[] = ["."])
 
 /** False for the notices that correct files get too. */
 export function isMistake({ code }: { readonly code: string }): boolean {
-  return !/^(?:version-.*|default-recommended|(?:ensemble|masters)-single|tasks-unrestricted)$/.test(code);
+  return !/^(?:version-.*|default-recommended|sync-unsafe|(?:ensemble|masters)-single|tasks-unrestricted)$/.test(code);
 }
 
 /** Like `problemsIn`, but with the mistakes that are only notices. */

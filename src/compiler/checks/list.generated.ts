@@ -133,6 +133,7 @@ export { default as peerAuthentication } from "./zookeeper/peer-authentication.t
 export { default as reconfigEnabled } from "./zookeeper/reconfig-enabled.ts";
 export { default as runsAsRoot } from "./zookeeper/runs-as-root.ts";
 export { default as serverLineInvalid } from "./zookeeper/server-line-invalid.ts";
+export { default as syncUnsafe } from "./zookeeper/sync-unsafe.ts";
 export { default as userRequired } from "./zookeeper/user-required.ts";
 export { default as zkSessionTimeouts } from "./zookeeper/zk-session-timeouts.ts";
 export { default as zkTiming } from "./zookeeper/zk-timing.ts";

@@ -1,5 +1,6 @@
 // The defaults that apply if the cluster file does not set an option or an operating system.
-import type { DaemonTarget, Platform, Targets } from "./target.ts";
+import { inVersionRange, type Version } from "../catalog/version.ts";
+import type { DaemonTarget, Platform, SyncDefect, Targets } from "./target.ts";
 
 /** The platform that is assumed for nodes without an operating system. */
 export function defaultPlatform(platforms: Targets["platforms"]): Platform {
@@ -13,4 +14,15 @@ export function defaultPlatform(platforms: Targets["platforms"]): Platform {
 export function replacementsOf({ derived }: DaemonTarget, name: string): readonly string[] {
   const derivation = derived[name];
   return typeof derivation === "object" ? (derivation.unless ?? []) : [];
+}
+
+export function hasDefect(version: Version, { versions }: SyncDefect): boolean {
+  return versions.some((range) => inVersionRange(range, version));
+}
+
+/** False if mesosc derives the option as a workaround for defects that none of the versions has. */
+export function isNeededIn(versions: readonly Version[], { derived }: DaemonTarget, name: string): boolean {
+  const derivation = derived[name];
+  if (typeof derivation !== "object" || derivation.prevents === undefined) return true;
+  return derivation.prevents.some((defect) => versions.some((version) => hasDefect(version, defect)));
 }

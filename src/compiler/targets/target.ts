@@ -12,7 +12,7 @@
 //
 // load.ts runs the first three for the directories in `--targets`. Types that end in `Facts` are parts of those files. A platform
 // is an operating system, and a layout has the files and the service of one packaging of a daemon.
-import type { Condition, Conditional, OptionCondition } from "../catalog/condition.ts";
+import type { Condition, Conditional, Conditions, OptionCondition } from "../catalog/condition.ts";
 import type {
   Distinct,
   SingleLine,
@@ -60,6 +60,18 @@ export interface DerivationConditions extends VersionRange {
   readonly for?: "further-instances";
   /** The drawback of the daemon's own default, which `check` reports. Completes "with `OPTION = VALUE`, …". */
   readonly otherwise?: SingleLine;
+  /** The value is a workaround. It applies to all members of a role, if the version of any member has one of these defects. */
+  readonly prevents?: NonEmpty<SyncDefect>;
+}
+
+/** A defect that loses acknowledged writes when a follower syncs with its leader. */
+export interface SyncDefect {
+  /** Completes "because of …". */
+  readonly name: SingleLine;
+  readonly versions: NonEmpty<VersionRange>;
+  /** Each of these conditions prevents the defect. */
+  readonly unless: Conditions;
+  readonly sources: Sources;
 }
 
 /**

@@ -19,11 +19,15 @@ export interface ExistingFiles {
   readonly host: string;
   /** As much of the version as the files or the user state, such as `3.9`. */
   readonly version: string | undefined;
+  /** The versions that the daemons can have, oldest first. */
+  possibleVersions(): readonly string[];
   /** Undefined outside of a container. */
   readonly image: Image | undefined;
   shows(fact: Fact): boolean;
   /** Whether a line of the files has the setting. */
   sets(key: Key): boolean;
+  /** Whether every daemon gets the option, from any source. */
+  allHave(option: string): boolean;
   /** The name that the files use, such as `ZOO_TICK_TIME`. Undefined if only a cluster file has this setting. */
   name(key: Key): string | undefined;
   /** A noun, such as `` `tickTime=2000` ``. Undefined if only a cluster file has this setting. */

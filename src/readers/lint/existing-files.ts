@@ -1,5 +1,5 @@
 // Answers the checks' questions about a daemon's own files: how they spell a setting, and which facts they show.
-import type { Version } from "../../compiler/catalog/version.ts";
+import { compareVersions, type Version } from "../../compiler/catalog/version.ts";
 import { findOption } from "../../compiler/link/roles/option-lookup.ts";
 import type { ExistingFiles, Fact, Image, Key } from "../../compiler/text/existing-files.ts";
 import { spanText } from "../../compiler/text/source.ts";
@@ -7,6 +7,7 @@ import { memoizeText } from "../../support/memoize.ts";
 import { bundledVersions, factsOfTag, imageName } from "../hosts/containers/container-images.ts";
 import type { ImportedDaemon } from "../import/nodes/imported-node.ts";
 import { linesIn } from "../import/loose-files/server-lines.ts";
+import { possibleVersionsOf } from "./failing-versions.ts";
 import { locateNames, type CheckedDaemon } from "./locate.ts";
 import { isSystemProperty, optionNamed } from "./options.ts";
 import type { Imported, Origin } from "./origin.ts";
@@ -38,9 +39,16 @@ export function existingFilesOf(origin: Origin, imported: Imported): ExistingFil
   return {
     host: host.node.name,
     version: stated ?? daemon.unknownVersion ?? daemon.version,
+    possibleVersions() {
+      const possible = checkedDaemons.flatMap(
+        (each) => possibleVersionsOf(each.daemon, imported.versionMatrix).possible,
+      );
+      return [...new Set(possible)].sort(compareVersions);
+    },
     image: imageOf(first),
     shows: (fact) => shows(fact, first, imported),
     sets: (key) => (typeof key === "string" ? writerOf(key) : placeOfSetting(first, key)) !== undefined,
+    allHave: (option) => checkedDaemons.every((each) => each.daemon.options.has(option)),
     name: (key) => (typeof key === "string" ? nameOfOption(subjectFor(key), key) : nameInSection(key)),
     setting: (key, value) =>
       typeof key === "string" ? spellOption(subjectFor(key), key, value) : spellInSection(first, key, value),

@@ -559,7 +559,7 @@ options:
     type: duration
     typical: 10000
     unit: ms
-    zero: means no limit
+    zero: uses syncLimit
     minusOne: uses syncLimit
     maximum: 2147483647
     since: 3.6.0

@@ -166,6 +166,10 @@ options:
     since: 3.5.5
     default:
       - { value: false }
+    notes:
+      - text: >-
+          Only the leader's value counts. After an election, every follower receives all the data, which must take less
+          than `initLimit`.
 
   - name: forceSync
     summary: Sync the transaction log to disk before acknowledging a write
@@ -362,11 +366,15 @@ options:
   - name: snapshotSizeFactor
     summary: Maximum size of the logs sent to a lagging follower, relative to the size of a snapshot
     type: number
-    zero: never syncs a follower from the log files
+    zero: means no limit
     minusOne: never syncs a follower from the log files
     since: 3.5.4
     default:
       - { value: 0.33 }
+    notes:
+      - text: >-
+          Only the leader's value counts. With -1, a follower that is more than 500 transactions behind receives all the
+          data, which must take less than `initLimit`.
     ineffective:
       - when: { like: '^(?:1\.\d*[1-9]|[2-9]|[1-9]\d)', means: is above 1 }
         why: the server uses 0.33 for values above 1

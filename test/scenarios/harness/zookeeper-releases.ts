@@ -5,7 +5,10 @@ import type { Release } from "../../integration/runtime/backup/ensemble.ts";
 
 const versions = lacks("mvn") ? [] : ["3.4.14", "3.5.10", "3.6.4", "3.9.4", "3.10.0"];
 
-export const otherReleases: readonly Release[] = versions.flatMap((version) => {
+/** Undefined if the download failed. */
+export function releaseOf(version: string): Release | undefined {
   const home = installed("zookeeper-server", `${maven} -Dzookeeper=${version}`, "zookeeper-server.pom.xml");
-  return home === undefined ? [] : [{ version, classPath: [`${home}/*`] }];
-});
+  return home === undefined ? undefined : { version, classPath: [`${home}/*`] };
+}
+
+export const otherReleases: readonly Release[] = versions.flatMap((version) => releaseOf(version) ?? []);

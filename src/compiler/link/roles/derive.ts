@@ -12,6 +12,7 @@ import type { EnvironmentVariable, Setting, Origin } from "../../model/cluster.t
 import { instanceSuffix } from "../../model/layout-of.ts";
 import { findEnabled, tlsVariablesIn } from "../../model/tls/libprocess-tls.ts";
 import { majority } from "../../model/voters.ts";
+import { isNeededIn } from "../../targets/defaults.ts";
 import type { DerivedValue } from "../../targets/derived-value.ts";
 import type { Platform, DaemonTarget } from "../../targets/target.ts";
 import type { Span } from "../../text/source.ts";
@@ -73,16 +74,18 @@ function findDerivations(target: DaemonTarget, version: Version, instance: "firs
   return derivations;
 }
 
-/** Sources for the options that aren't `assigned`. */
+/** Sources for the options that aren't `assigned`. `roleVersions` has the versions of all members of the role. */
 export function deriveOptions(
   effective: EffectiveSettings,
   version: Version,
+  roleVersions: readonly Version[],
   assigned: Assigned,
   context: RoleContext,
 ): readonly SettingSource[] {
   return derivationsIn(version, context)
     .filter(({ option, unless }) => !assigned.has(option.name) && !unless.some((name) => assigned.has(name)))
     .filter(({ with: other }) => other === undefined || assigned.has(other))
+    .filter(({ option }) => isNeededIn(roleVersions, context.target, option.name))
     .map(({ option, from, with: other }): SettingSource => {
       if (from === "tls-variables") return passTlsVariables(option, effective, version, context);
       const isPerNode = isNodeValue(from);

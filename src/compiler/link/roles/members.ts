@@ -1,5 +1,6 @@
 // Creates the members of a role. A member is one service on one node, with all of its settings.
-import type { Member, Role } from "../../model/cluster.ts";
+import type { Version } from "../../catalog/version.ts";
+import type { Deployment, Member, Role } from "../../model/cluster.ts";
 import type { NodeDraft } from "../nodes/nodes.ts";
 import { withAuthentication } from "./authentication.ts";
 import type { EffectiveSettings } from "./cascade.ts";
@@ -7,7 +8,7 @@ import type { RoleContext } from "./context.ts";
 import { createDeploymentReader } from "./deployment.ts";
 import { createFeaturesReader, withFeatureOptions } from "./features.ts";
 import type { RoleDraft } from "./roles.ts";
-import { createSectionsReader } from "./sections.ts";
+import { createSectionsReader, type Sections } from "./sections.ts";
 import { createSettingsReader, type OptionSettings } from "./read-options.ts";
 
 /** Appends the members to `members`, which is the role's own list. */
@@ -18,12 +19,17 @@ export function addMembers(
   context: RoleContext,
   membershipOf: (node: NodeDraft) => Pick<Member, "id" | "observer"> = () => ({ id: undefined, observer: false }),
 ): void {
-  const readers = new Map<EffectiveSettings, ReturnType<typeof createMemberReader>>();
-  for (const { draft, span, wildcard } of nodes) {
+  const readers = new Map<EffectiveSettings, MemberReader>();
+  const deployed = nodes.map(({ draft, span, wildcard }) => {
     const effective = cascade.settingsOf(draft);
-    const read = readers.get(effective) ?? createMemberReader(role, effective, context);
-    readers.set(effective, read);
-    const { deployment, features, settings, sections } = read(draft);
+    const reader = readers.get(effective) ?? createMemberReader(role, effective, context);
+    readers.set(effective, reader);
+    return { draft, span, wildcard, effective, reader, deployment: reader.deploymentOf(draft) };
+  });
+  // A member's options can depend on the versions of the others: a leader's option protects followers with a defect.
+  const versions = [...new Set(deployed.map(({ deployment }) => deployment.version))];
+  for (const { draft, span, wildcard, effective, reader, deployment } of deployed) {
+    const { features, settings, sections } = reader.read(draft, deployment, versions);
     // Spreads at the end of a literal are about 20 times as fast as nested spreads.
     const member: Member = {
       role,
@@ -40,17 +46,31 @@ export function addMembers(
   }
 }
 
+interface MemberReader {
+  readonly deploymentOf: (node: NodeDraft) => Deployment;
+  read(node: NodeDraft, deployment: Deployment, roleVersions: readonly Version[]): MemberParts;
+}
+
+interface MemberParts {
+  readonly features: Member["features"];
+  readonly settings: OptionSettings;
+  readonly sections: Sections;
+}
+
 /** Creates a reader for the nodes that share these effective settings. */
-function createMemberReader(role: Role, effective: EffectiveSettings, context: RoleContext) {
+function createMemberReader(role: Role, effective: EffectiveSettings, context: RoleContext): MemberReader {
   const deploymentOf = createDeploymentReader(role, context.target, effective, context);
   const sectionsOf = createSectionsReader(effective, context);
   const featuresOf = createFeaturesReader(effective, context);
   const readers = new Map<string, (node: NodeDraft) => OptionSettings>();
-  return (node: NodeDraft) => {
-    const deployment = deploymentOf(node);
-    const features = featuresOf(node);
-    const settingsOf = readers.get(deployment.release) ?? createSettingsReader(effective, deployment, context);
-    readers.set(deployment.release, settingsOf);
-    return { deployment, features, settings: settingsOf(node), sections: sectionsOf(node) };
+  return {
+    deploymentOf,
+    read(node, deployment, roleVersions) {
+      const features = featuresOf(node);
+      const settingsOf =
+        readers.get(deployment.release) ?? createSettingsReader(effective, deployment, roleVersions, context);
+      readers.set(deployment.release, settingsOf);
+      return { features, settings: settingsOf(node), sections: sectionsOf(node) };
+    },
   };
 }

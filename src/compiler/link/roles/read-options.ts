@@ -15,11 +15,12 @@ export type OptionSettings = Pick<Member, "settings" | "invalidOptions" | "unset
 export function createSettingsReader(
   effective: EffectiveSettings,
   installed: Deployment,
+  roleVersions: readonly Version[],
   context: RoleContext,
 ): (node: NodeDraft) => OptionSettings {
   const { version } = installed;
   const assigned = assignOptions(effective, installed, context);
-  const byPrecedence = [...assigned.values(), ...deriveOptions(effective, version, assigned, context)];
+  const byPrecedence = [...assigned.values(), ...deriveOptions(effective, version, roleVersions, assigned, context)];
   const sources = firstOfEach(byPrecedence, ({ option }) => option.name);
   const shared = sources.filter(({ isPerNode }) => !isPerNode);
   const perNode = sources.filter(({ isPerNode }) => isPerNode).map(sharingEqualSettings);

@@ -29,7 +29,10 @@ import type { RoleContext } from "./context.ts";
 import { withoutSecrets } from "./directive-secrets.ts";
 import type { NodeView } from "../values/node-view.ts";
 
-type Sections = Pick<Member, "service" | "jvm" | "backup" | "kerberos" | "software" | "environment" | "unsetVariables">;
+export type Sections = Pick<
+  Member,
+  "service" | "jvm" | "backup" | "kerberos" | "software" | "environment" | "unsetVariables"
+>;
 
 /** Reads the sections of a role's blocks: once, or for each node if a value depends on it. */
 export function createSectionsReader(

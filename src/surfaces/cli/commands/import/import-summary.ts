@@ -2,6 +2,7 @@
 import { hasServerId } from "../../../../compiler/record/server-line.ts";
 import { groupBy } from "../../../../support/group-by.ts";
 import defaultRecommended from "../../../../compiler/checks/options/default-recommended.ts";
+import syncUnsafe from "../../../../compiler/checks/zookeeper/sync-unsafe.ts";
 import type { Palette } from "../../../../compiler/diagnostics/palette.ts";
 import { escapeControls } from "../../../../compiler/diagnostics/escape-controls.ts";
 import { formatList, pluralize } from "../../../../compiler/diagnostics/wording.ts";
@@ -106,7 +107,10 @@ function printOtherMembers({ otherMembers }: ImportResult): readonly string[] {
 
 function printSuggestions({ diagnostics }: ImportResult): readonly string[] {
   const count = diagnostics.filter(({ code }) => code.code === defaultRecommended.code).length;
-  return count === 0 ? [] : [`\`mesosc check\` suggests a safer default for ${pluralize(count, "setting")}`];
+  const lines = count === 0 ? [] : [`\`mesosc check\` suggests a safer default for ${pluralize(count, "setting")}`];
+  if (diagnostics.some(({ code }) => code.code === syncUnsafe.code))
+    lines.push("the ensemble can lose acknowledged writes; `mesosc explain sync-unsafe` describes how to prevent that");
+  return lines;
 }
 
 function printQuestions({ questions }: ImportResult, palette: Palette): readonly string[] {
