@@ -63,7 +63,7 @@ test.each([
   servers(""),
   servers("{ os = rhel9 }"),
   servers("{\n  os = debian11\n}"),
-  mesos("", "framework marathon on z*\nframework chronos on z*\n"),
+  mesos("", 'framework marathon on z*\nframework chronos on z* { zk_path = "/chronos" }\n'),
   mesos("{ versions { marathon = 1.9.109 } }", "framework marathon on z*\n"),
   `cluster c\nnode z1 at 10.0.0.1 { os = debian11 }\nnode z2 at 10.0.0.2 { os = rhel9 }\nnode z3 at 10.0.0.3\nensemble main on z*\n`,
 ])("the fixes keep the files of a deployed cluster, and aren't safe: %s", (source) => {
