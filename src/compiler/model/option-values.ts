@@ -8,8 +8,7 @@ import { settingOf, type Member, type Setting } from "./cluster.ts";
 import { mayHide, publicStart, wordsIn } from "./java/jvm-words.ts";
 import { layoutOf } from "./layout-of.ts";
 import { isPassed } from "./secret-settings.ts";
-import { jvmArguments } from "./service-settings.ts";
-import { serviceUser } from "./service-user.ts";
+import { jvmArguments, statedUser } from "./service-settings.ts";
 
 /** The setting's value if it is one of `wanted`; for a list, the matching item. Without `wanted`, the whole value. */
 export function wordOf(wanted: Condition["is"], { option, value, text }: Setting): string | undefined {
@@ -29,7 +28,7 @@ export function hasValue(member: Member, name: string, wanted: string): boolean 
   const fallback = facts === undefined ? undefined : entryForVersion(facts.default ?? [], member.version);
   // With `account`, the default is the user that runs the service, as for Marathon's `mesos_user`.
   const layout = fallback?.account === true ? layoutOf(member) : undefined;
-  if (layout !== undefined) return serviceUser(member, layout) === wanted;
+  if (layout !== undefined) return statedUser(member, layout) === wanted;
   // The data only describes such a default in words, such as "the system hostname".
   if (fallback?.words !== undefined) return undefined;
   return String(fallback?.value ?? "")

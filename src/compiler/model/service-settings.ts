@@ -1,8 +1,9 @@
-// The limits and JVM arguments of a service, independent of the init system.
+// The user, limits and JVM arguments of a service, independent of the init system.
 import language from "../targets/language.generated.json" with { type: "json" };
 import { parseDuration } from "../catalog/types/amount.ts";
 import type { Text } from "../../support/secret.ts";
 import { limitKeys, type ServiceLimits } from "../targets/service-limits.ts";
+import type { LayoutFacts } from "../targets/target.ts";
 import type { Member } from "./cluster.ts";
 import { memoizeText } from "../../support/memoize.ts";
 
@@ -27,6 +28,11 @@ const defaultOf = memoizeText((key): number => {
   const value = language.service.find(({ name }) => name === key)?.default?.[0]?.value;
   return typeof value === "number" ? value : (parseDuration(String(value)) ?? 0) / 1000;
 });
+
+/** The user in the cluster file, or else that of the packaging. `serviceUser` also handles the services that have no default. */
+export function statedUser({ user }: Member, { service }: LayoutFacts): string {
+  return user ?? service.user ?? "root";
+}
 
 /** `-Xmx512m -XX:+UseG1GC`: the heap size first, so that an option can override it. */
 export function jvmArguments({ jvm }: Member): readonly Text[] {

@@ -5,13 +5,13 @@ import { keytabsOf } from "./java/jaas.ts";
 import { publicStart, wordsIn } from "./java/jvm-words.ts";
 import { layoutOf } from "./layout-of.ts";
 import { firstUnprivilegedPort, portsOf } from "./network/ports.ts";
-import { jvmArguments } from "./service-settings.ts";
+import { jvmArguments, statedUser } from "./service-settings.ts";
 import { isWritten } from "./spans.ts";
 import { isWithin, normalizePath } from "./state-directories.ts";
 
 /** Root is only assumed for a service with a special need, until its cluster file states a user. */
-export function serviceUser(member: Member, { service }: LayoutFacts): string {
-  return member.user ?? (specialNeedOf(member) === undefined ? service.user : undefined) ?? "root";
+export function serviceUser(member: Member, layout: LayoutFacts): string {
+  return specialNeedOf(member) === undefined ? statedUser(member, layout) : "root";
 }
 
 /** Only the packaging's own user is created, because any other name could be misspelled, or belong to a directory service. */

@@ -33,7 +33,7 @@
 # After the change, the directory is renamed to SERVICE.undo until the end of the run, and also holds the previous records.
 #: environment backup_id drain_seconds fresh imported probed probed_id resync undrained
 #: reads began data directories identity_file last_state load_image may_lack_flock owner probed program records rewritten service
-#: reads services state_before stopped switched_off user work
+#: reads services state_before stopped switched_off work
 #: sets agent_id began down_since former_directories fresh outcome problem resumed retired service since state_before stopped work
 #: internal initial_fresh
 

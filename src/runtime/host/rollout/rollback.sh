@@ -11,7 +11,7 @@
 #   stopped        the other services that the change has stopped
 #: environment fresh
 #: reads advice agent_id data directories former_directories fresh last_state outcome problem records resumed retired service
-#: reads since state_before stopped work
+#: reads since state_before stopped user work
 #: sets deadline down_since identifies resumed service silent_deadline work
 
 advice=""

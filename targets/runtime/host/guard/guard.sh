@@ -3,8 +3,8 @@
 #
 # The marker lists the data directories with which the service has been started. Without a marker, this is a first start.
 #: reads creates_user service start_command takes_over user
-#: internal action answer configured copy directory file former is_recorded is_verified path pattern patterns problem rest seen
-#: internal setting suffix value
+#: internal action answer configured copy directory file former is_verified path pattern patterns problem rest seen setting
+#: internal suffix value
 
 PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
 umask 022
