@@ -20,6 +20,8 @@ export interface BackupJson extends Pick<
   readonly stopped: boolean;
   /** Whether ZooKeeper could load the backup up to its `zxid`. Only then is the backup verified. */
   readonly loadable: "yes" | "no" | "unknown";
+  /** Whether the data differs from the leader's at that time. Either can be wrong, so `loadable` is then `unknown`. */
+  readonly disagrees: boolean;
   /** Why `loadable` isn't `yes`; otherwise null. */
   readonly loadProblem: string | null;
 }
@@ -44,5 +46,12 @@ export function backupJson(archive: string, bytes: number, metadata: BackupMetad
   const ageSeconds = Math.round((now - Date.parse(time)) / 1000);
   const facts = { archive, bytes, time, ageSeconds, daemon, cluster, ensemble, node, version, zxid, reason };
   const { loadable = "unknown", loadProblem = zxid === null ? withoutCheck : beforeChecks } = metadata;
-  return { ...facts, stale, stopped, loadable, loadProblem: loadable === "yes" ? null : loadProblem };
+  return {
+    ...facts,
+    stale,
+    stopped,
+    loadable: loadable === "disagrees" ? "unknown" : loadable,
+    disagrees: loadable === "disagrees",
+    loadProblem: loadable === "yes" ? null : loadProblem,
+  };
 }

@@ -1,4 +1,5 @@
 // Reads the output of a backup script's `list` command: the schedule, its last run, and the archives of one service.
+import { findEarlierMismatch } from "../compat/backup/digest-verdicts.ts";
 import { backupJson, type BackupJson } from "./backup-json.ts";
 import { metadataFrom } from "./metadata.ts";
 
@@ -58,7 +59,7 @@ export function parseListing(node: string, output: string): BackupListing | Unkn
     everySeconds,
     scheduledSeconds: secondsSince(head.get("scheduled_since"), now),
     lastRun: lastRunIn(head, now),
-    corruption: head.get("corrupt"),
+    corruption: findEarlierMismatch(head.get("corrupt")) === undefined ? head.get("corrupt") : undefined,
     backups: backups.toSorted((left, right) => right.ageSeconds - left.ageSeconds),
     damaged,
   };
@@ -80,7 +81,7 @@ function lastRunIn(head: Block, now: number): LastRun | undefined {
   return {
     ageSeconds,
     result: result === "ok" || result === "running" ? result : "failed",
-    error: error === undefined ? undefined : withoutPeriod(error),
+    error: error === undefined ? undefined : (findEarlierMismatch(error) ?? withoutPeriod(error)),
     wasUnavailable: outage.test(error ?? ""),
   };
 }

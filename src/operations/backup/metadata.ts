@@ -1,5 +1,6 @@
 // The metadata of a backup, which is the first member of its archive.
 import type { Version } from "../../compiler/catalog/version.ts";
+import { findEarlierMismatch } from "../compat/backup/digest-verdicts.ts";
 
 export const metadataMember = "backup.properties";
 
@@ -26,9 +27,9 @@ export interface BackupMetadata {
   readonly stale?: true;
   /** Set if the ensemble's only voter was stopped, which corrupt data may have caused. */
   readonly stopped?: true;
-  /** Whether ZooKeeper could load the backup. Not set if that is unknown. */
-  readonly loadable?: "yes" | "no";
-  /** Why it couldn't, or why that is unknown. */
+  /** Whether ZooKeeper could load the backup. It `disagrees` if its data differs from a leader's. Not set if unknown. */
+  readonly loadable?: "yes" | "no" | "disagrees";
+  /** Why `loadable` isn't `yes`. */
   readonly loadProblem?: string;
 }
 
@@ -53,7 +54,6 @@ export function metadataFrom(properties: ReadonlyMap<string, string>): BackupMet
   }
   if (Number.isNaN(Date.parse(value("time")))) return invalid("time");
   if (!/^(0x[\da-f]{1,16})?$/.test(value("zxid"))) return invalid("zxid");
-  const loadable = value("loadable");
   // A removal has stopped a healthy server for this backup. The executor's backup_tasks.py assigns the ID.
   const wasHealthy = /^last\.\d+$/.test(value("id"));
   return {
@@ -67,7 +67,15 @@ export function metadataFrom(properties: ReadonlyMap<string, string>): BackupMet
     reason: value("reason"),
     ...(value("stale") === "true" && !wasHealthy && { stale: true }),
     ...(value("stopped") === "true" && !wasHealthy && { stopped: true }),
-    ...((loadable === "yes" || loadable === "no") && { loadable }),
-    ...(value("load_problem") !== "" && { loadProblem: value("load_problem") }),
+    ...verdictFrom(properties),
   };
+}
+
+/** The result of the load check that an archive's properties record. */
+export function verdictFrom(properties: ReadonlyMap<string, string>): Pick<BackupMetadata, "loadable" | "loadProblem"> {
+  const loadProblem = properties.get("load_problem");
+  const mismatch = findEarlierMismatch(loadProblem);
+  if (mismatch !== undefined) return { loadable: "disagrees", loadProblem: mismatch };
+  const loadable = (["yes", "no", "disagrees"] as const).find((each) => each === properties.get("loadable"));
+  return { ...(loadable && { loadable }), ...(loadProblem && { loadProblem }) };
 }

@@ -30,9 +30,9 @@ function table(services: readonly ServiceBackupsJson[], palette: Palette): reado
 }
 
 function backupRow(backup: BackupJson): readonly string[] {
-  const { ageSeconds, reason, stale, stopped, version, bytes, loadable, archive } = backup;
+  const { ageSeconds, reason, stale, stopped, version, bytes, loadable, disagrees, archive } = backup;
   const kind = [reason, stale && "stale", stopped && "stopped"].filter(Boolean).join(", ");
-  const cells = [formatAgo(ageSeconds), kind, version, formatSize(bytes), loadable];
+  const cells = [formatAgo(ageSeconds), kind, version, formatSize(bytes), disagrees ? "disagrees" : loadable];
   return [...cells, quoteShell(archive)].map(escapeControls);
 }
 

@@ -17,7 +17,7 @@ import {
   type HostCopies,
 } from "../backup/restore/find-copies.ts";
 import type { ServerHost } from "../backup/restore/server-hosts.ts";
-import { isUsable, operandOf } from "../backup/restore/recommend.ts";
+import { operandOf } from "../backup/restore/recommend.ts";
 import {
   formatZxid,
   laterWrites,
@@ -92,19 +92,17 @@ export async function laterWritesSince(
 }
 
 /**
- * Checks that ZooKeeper can load the recommended copy, and repeats that if a damaged one changes the recommendation.
+ * Loads the best copy and those that it is compared with, and repeats that if a damaged one changes the selection.
  *
- * Loading takes as long as a server's start, so it is limited to that copy and the servers' own data, on which the recommendation
- * depends. For an unfinished restore, the choice is already made.
+ * Loading takes as long as a server's start, so the other copies aren't checked. For an unfinished restore, the choice is already made.
  */
 export async function withCheckedAdvice(inventory: CopyInventory, connection: Connection): Promise<CopyInventory> {
   let copyInventory = inventory;
   for (;;) {
-    const { recommended, copies, unfinished } = copyInventory;
-    if (recommended === undefined) return copyInventory;
-    const servers = copies.filter((copy) => copy.kind === "server" && isUsable(copy) && unfinished === undefined);
+    const { recommended, comparison } = copyInventory;
+    const wanted = [...comparison.compared, ...(recommended === undefined ? [] : [recommended])];
     // A host can spare the memory for only one check.
-    const byHost = new Map([...servers, recommended].filter(({ check }) => !check).map((copy) => [copy.host, copy]));
+    const byHost = new Map(wanted.filter(({ check }) => !check).map((copy) => [copy.host, copy]));
     if (byHost.size === 0) return copyInventory;
     copyInventory = await withChecks(copyInventory, [...byHost.values()], connection);
   }
@@ -116,10 +114,11 @@ async function withChecks(
   { ssh, cli }: Connection,
 ): Promise<CopyInventory> {
   const outputs = copies.map((): Buffer[] => []);
+  const marks = [...new Set(copyInventory.comparison.compared.flatMap(({ zxid }) => zxid ?? []))];
   const scripts = copies.map((copy, index) => {
     const serverHost = serverHostOf(copyInventory, copy);
     return {
-      ...remote(serverHost, buildCheckScript(serverHost, copy)),
+      ...remote(serverHost, buildCheckScript(serverHost, copy, marks)),
       receive: (bytes: Buffer) => void outputs[index]?.push(bytes),
     };
   });
@@ -129,7 +128,8 @@ async function withChecks(
     if (index === -1) return copy;
     const parsed = parseCheck(Buffer.concat(outputs[index] ?? []).toString());
     const check = { ...parsed, reason: failureOf(results[index], ssh) ?? parsed.reason };
-    return { ...copy, check, damage: check.verdict === "no" ? check.reason : copy.damage };
+    const damage = check.verdict === "no" ? check.reason : copy.damage;
+    return { ...copy, check, damage, mismatch: check.verdict === "disagrees" ? check.reason : copy.mismatch };
   };
   return buildCopyInventory(
     copyInventory.hosts.map((host): HostCopies => ({ ...host, copies: host.copies.map(checked) })),

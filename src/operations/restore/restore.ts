@@ -113,7 +113,9 @@ export async function restoreEnsemble(operand: string | undefined, request: Rest
   for (const ensemble of candidates) {
     const serverHosts = listServerHosts(cluster, ensemble, state);
     if (!mayNameCopy(operand, serverHosts, context)) continue;
-    const copyInventory = await readCopies(serverHosts, context);
+    const found = await readCopies(serverHosts, context);
+    if (findCopy(found, operand) === undefined) continue;
+    const copyInventory = await withCheckedAdvice(found, context);
     const copy = findCopy(copyInventory, operand);
     if (copy !== undefined) return restoreCopy(copy, { candidates: [ensemble], copyInventory }, context);
   }

@@ -13,6 +13,8 @@ export interface Attempt {
   readonly archive?: string;
   /** Why there is no verified backup. */
   readonly problem?: string;
+  /** Whether the archive is complete, but differs from the leader's data. */
+  readonly disagrees?: boolean;
 }
 
 /** As for a backup in a rollout. */
@@ -46,5 +48,6 @@ output=$(MESOSC_BACKUP_PATIENCE=10 bash ${path} take manual) && tail -n 1 <<<"$o
   const [archive, listing] = [`${node.name}:${file}`, parseListing(node.name, rest.join("\n"))];
   const backup = "unknown" in listing ? undefined : listing.backups.find((each) => each.archive === archive);
   if (backup?.loadable === "yes") return { archive };
+  if (backup?.disagrees) return { archive, problem: backup.loadProblem ?? "", disagrees: true };
   return { archive, problem: `${archive} is not verified: ${backup?.loadProblem ?? "it can't be listed"}` };
 }

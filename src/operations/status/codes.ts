@@ -68,7 +68,9 @@ export const backupUnverified = declare<{ readonly service: string; readonly nod
   title: "unverified backup",
   why: `The newest archive of this server has correct checksums, but the server couldn't confirm that ZooKeeper loads it. Unverified archives never replace verified ones, so the disk may need room for twice as many as \`keep\`.
 
-The check needs the server's Java and JAR files, and twice as much available memory as the data takes in the server's heap. If the data differs from the leader's digest on this server only, replace it: see \`mesosc explain resync\`.
+The check needs the server's Java and JAR files, and twice as much available memory as the data takes in the server's heap.
+
+If the data differs from the leader's, the archive is complete, but either of the two servers can lack writes. Don't resync a server until you know which: see \`mesosc explain data-diverged\`.
 
 Correct the cause, and run \`mesosc backups --take --node NODE\`. To check an existing archive, run \`/etc/mesosc/zookeeper-backup.sh verify ARCHIVE\` on its host as root.`,
   bad: 'ensemble main on a* { backup { to = "/backup" } }',

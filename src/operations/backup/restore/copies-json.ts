@@ -2,7 +2,7 @@
 import { formatInstant } from "../../../support/instant.ts";
 import { operandOf } from "./recommend.ts";
 import type { RestoreJson } from "./restore-json.ts";
-import { adviceFor, formatZxid, type CopyInventory } from "./copy-inventory.ts";
+import { adviceFor, formatZxid, nameSide, type CopyInventory } from "./copy-inventory.ts";
 
 export interface CopiesJson {
   readonly cluster: string;
@@ -15,7 +15,9 @@ export interface CopiesJson {
   readonly hosts: readonly HostJson[];
   /** Newest first. */
   readonly copies: readonly CopyJson[];
-  /** The `copy` that loses the fewest writes, or that finishes an interrupted restore. */
+  /** Whether the servers' latest copies are known to have different data. Any of them can be the wrong one. */
+  readonly disagreement: boolean;
+  /** The `copy` that loses the fewest writes, or that finishes an interrupted restore. Null if the copies disagree. */
   readonly recommended: string | null;
   /** What to do, as sentences. */
   readonly advice: readonly string[];
@@ -47,12 +49,19 @@ export interface CopyJson {
   readonly origin: "own" | "replaced" | "foreign" | "unknown";
   /** Why it can't be restored. */
   readonly damage: string | null;
+  /** How its data differs from a leader's, according to the digests in its log. It can still be restored. */
+  readonly mismatch: string | null;
+  /** If the copies disagree, those with the same letter have the same data. Null if they don't, or if its side is unknown. */
+  readonly side: string | null;
   /** Whether ZooKeeper's code has loaded it. Only the likely choices are checked. */
   readonly loaded: boolean;
 }
 
 export function copiesJson(cluster: string, ensemble: string, copyInventory: CopyInventory): CopiesJson {
-  const { health, hosts, copies, recommended, unfinished } = copyInventory;
+  const { health, hosts, copies, recommended, unfinished, comparison } = copyInventory;
+  const sides = new Map(
+    comparison.sides.flatMap((side, index) => side.map((copy) => [operandOf(copy), nameSide(index)])),
+  );
   return {
     cluster,
     ensemble,
@@ -68,8 +77,11 @@ export function copiesJson(cluster: string, ensemble: string, copyInventory: Cop
       ageSeconds: copy.ageSeconds ?? null,
       origin: copy.origin,
       damage: copy.damage ?? null,
-      loaded: copy.check?.verdict === "yes",
+      mismatch: copy.mismatch ?? null,
+      side: sides.get(operandOf(copy)) ?? null,
+      loaded: copy.check?.verdict === "yes" || copy.check?.verdict === "disagrees",
     })),
+    disagreement: comparison.disagrees,
     recommended: recommended === undefined ? null : operandOf(recommended),
     advice: adviceFor(copyInventory, hosts[0]?.serverHost.service ?? "SERVICE"),
   };

@@ -6,6 +6,7 @@
 //     server-hosts.ts   lists the present and former servers   zk1, zk2 and zk3
 //     find-copies.ts    lists the copies on each host          on zk1, data up to 0x100000063 and a backup up to 0x100000005
 //     recommend.ts      ranks the copies                       both are the ensemble's `own`, and the server's data is newer
+//     compare-copies.ts compares the servers' latest copies    no other server has one, so none disagrees
 //     this file         determines the ensemble's health       it is "down", so that data is `recommended`
 //     plan.ts           plans the restore of the chosen copy
 import { formatList, pluralize } from "../../../compiler/diagnostics/wording.ts";
@@ -14,6 +15,7 @@ import { isQuorum, plainQuorum } from "../../../compiler/model/quorum.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { formatInstant } from "../../../support/instant.ts";
 import { formatAgo } from "../amounts.ts";
+import { compareCopies, haveSameData, ownerOf, type Comparison } from "./compare-copies.ts";
 import { identifyBackup, parseZxid, type FoundCopy, type HostCopies, type LastRestore } from "./find-copies.ts";
 import { epochOf, isUsable, operandOf, recommend, restoreEpochOf, type RankedCopy } from "./recommend.ts";
 
@@ -28,6 +30,7 @@ export interface CopyInventory {
   /** A restore that the same command continues. */
   readonly unfinished: LastRestore | undefined;
   readonly recommended: ListedCopy | undefined;
+  readonly comparison: Comparison;
 }
 
 export function buildCopyInventory(hosts: readonly HostCopies[]): CopyInventory {
@@ -38,12 +41,14 @@ export function buildCopyInventory(hosts: readonly HostCopies[]): CopyInventory 
   const next = unfinished === undefined ? undefined : sourceOf(unfinished, copies);
   const inventory = { hosts, health, copies };
   // A restore can't finish with a damaged copy, so another one replaces it.
-  if (unfinished !== undefined && next?.damage === undefined) return { ...inventory, unfinished, recommended: next };
+  if (unfinished !== undefined && next?.damage === undefined)
+    return { ...inventory, unfinished, recommended: next, comparison: compareCopies([], undefined) };
   // The data that the failed restore has put in place comes from that damaged copy, so it is no candidate.
   const previous = copies.filter(({ dataId }) => restoreEpochOf(dataId) !== unfinished?.epoch);
-  const best = unfinished === undefined ? recommended : recommend(previous).recommended;
-  const canHelp = health === "down" && limitIn(copies) === undefined;
-  return { ...inventory, unfinished: undefined, recommended: canHelp ? best : undefined };
+  const ranked = unfinished === undefined ? { copies, recommended } : recommend(previous);
+  const comparison = compareCopies(ranked.copies, ranked.recommended);
+  const canHelp = health === "down" && limitIn(copies) === undefined && !comparison.disagrees;
+  return { ...inventory, unfinished: undefined, recommended: canHelp ? ranked.recommended : undefined, comparison };
 }
 
 /**
@@ -131,7 +136,7 @@ function describeTime({ time, ageSeconds = 0 }: FoundCopy): string {
 
 /** The sentences after the list: what to do, and what the recommended copy lacks. */
 export function adviceFor(copyInventory: CopyInventory, service: string): readonly string[] {
-  const { health, unfinished, recommended, hosts, copies } = copyInventory;
+  const { health, unfinished, recommended, hosts, copies, comparison } = copyInventory;
   if (unfinished !== undefined) {
     const { properties } = unfinished;
     if (recommended !== undefined)
@@ -147,6 +152,7 @@ export function adviceFor(copyInventory: CopyInventory, service: string): readon
       `No copy is recommended: the data on ${joinNames(ahead)} is from a later epoch than the data that the ensemble serves.`,
       "Each side may have writes that the other lacks. Before you resync or restore, see `mesosc explain majority-new`.",
     ];
+  if (comparison.disagrees) return adviceForDisagreement(copyInventory);
   if (health === "healthy")
     return [
       "No copy is recommended, because a restore would discard writes.",
@@ -182,9 +188,15 @@ export function adviceFor(copyInventory: CopyInventory, service: string): readon
   const damaged = voters.filter((host) => !intact.includes(host));
   const others = damaged.map(({ serverHost }) => serverHost.host);
   const { check } = recommended;
+  const uncompared = comparison.compared
+    .filter((copy) => copy !== recommended && haveSameData(copy, recommended) === undefined)
+    .map(ownerOf);
   return [
     `Recommended: ${operandOf(recommended)}, the newest intact copy.`,
     ...(check?.verdict === "unknown" ? [`Whether ZooKeeper can load it is unknown: ${check.reason}.`] : []),
+    ...(uncompared.length > 0
+      ? [`It couldn't be compared with the data of ${joinNames([...new Set(uncompared)])}.`]
+      : []),
     // Every quorum includes an intact server. That is certain only if the state file confirms who the voters are.
     !areQuorum(damaged, voters) && voters.every(({ serverHost }) => serverHost.isInStateFile)
       ? "It has every acknowledged write."
@@ -195,6 +207,35 @@ export function adviceFor(copyInventory: CopyInventory, service: string): readon
         ]
       : []),
   ];
+}
+
+function adviceForDisagreement({ health, hosts, comparison }: CopyInventory): readonly string[] {
+  const sides = comparison.sides.map(
+    (side, index) => `Side ${nameSide(index)} has the data of ${describeOwners(side)}.`,
+  );
+  return [
+    "No copy is recommended, because the copies disagree.",
+    ...(sides.length === 0 ? [] : [sides.join(" ")]),
+    "Either side can lack acknowledged writes, even if it is newer or has more servers.",
+    health === "down"
+      ? "Don't start a server yet: the one that is elected can overwrite the data of the others."
+      : "While the servers run, `mesosc status` may name the diverged one, which needs only a resync.",
+    ...unreadWarnings(hosts),
+    "To choose a side, see `mesosc explain restore`.",
+  ];
+}
+
+/** A server's backup is only named if the server itself isn't on that side. */
+function describeOwners(side: readonly ListedCopy[]): string {
+  const owners = [...groupBy(side, ownerOf)].map(([owner, own]) =>
+    own.every(({ kind }) => kind === "backup") ? `${owner}'s backup` : owner,
+  );
+  return formatList(owners.toSorted());
+}
+
+/** A, B and so on. */
+export function nameSide(index: number): string {
+  return String.fromCodePoint(65 + index);
 }
 
 /** The hosts with a later epoch than every serving one, as when empty servers have elected a leader without them. */
@@ -220,7 +261,8 @@ function unreadWarnings(hosts: readonly HostCopies[]): readonly string[] {
 }
 
 /** What a restore of data up to `zxid` discards, although a host may still have it. */
-export function lossWarnings({ hosts, health, copies, unfinished }: CopyInventory, zxid: bigint): readonly string[] {
+export function lossWarnings(copyInventory: CopyInventory, zxid: bigint): readonly string[] {
+  const { hosts, health, copies, unfinished, comparison } = copyInventory;
   // The operator was warned when this restore began.
   if (unfinished !== undefined && parseZxid(unfinished.properties.get("zxid")) === zxid) return [];
   const newer = copies.filter(
@@ -240,6 +282,9 @@ export function lossWarnings({ hosts, health, copies, unfinished }: CopyInventor
   };
   const serving = "The ensemble is serving clients. The writes that it acknowledges until it stops are lost too.";
   return [
+    ...(comparison.disagrees
+      ? ["The copies disagree, so earlier writes that only another side has are lost too."]
+      : []),
     ...newer.filter((copy, index) => index === 0 || newest.includes(copy)).map(describe),
     ...(health === "down" ? [] : [health === "healthy" ? serving : serving.replace("is", "may be")]),
     ...(health === "healthy" ? [] : unreadWarnings(hosts)),

@@ -1,6 +1,7 @@
 // Builds the scripts that list, check and fetch the copies of an ensemble's data on one host, and parses their output.
 // src/runtime/host/copies/copies.sh defines their commands, which print blocks of key=value lines.
 import { parseBlock, type Block } from "../listing.ts";
+import { verdictFrom } from "../metadata.ts";
 import { sha256 } from "../../../compiler/emit/digest.ts";
 import { quoteShell } from "../../../compiler/generate/quote/shell.ts";
 import { hostScript } from "../../runtime-files.ts";
@@ -11,8 +12,12 @@ import type { ServerHost } from "./server-hosts.ts";
 export interface FoundCopy extends DataCopy {
   /** The directory with the transaction logs. Undefined for a backup. */
   readonly logs?: string | undefined;
-  /** For a backup: the node that took it, and when. */
+  /** Identifies a backup by its node and its time. */
   readonly source?: string | undefined;
+  /** For a backup: the node that took it. In a shared directory, that can differ from `host`. */
+  readonly node?: string | undefined;
+  /** How its data differs from the digest that a leader has logged. That doesn't show which of the two is wrong. */
+  readonly mismatch?: string | undefined;
   /** By the host's clock. */
   readonly ageSeconds?: number | undefined;
   /** Set once ZooKeeper's code was asked to load it. */
@@ -21,10 +26,12 @@ export interface FoundCopy extends DataCopy {
 
 export interface LoadCheck {
   /** "limited" data is intact, but exceeds `jute.maxbuffer`. */
-  readonly verdict: "yes" | "no" | "limited" | "unknown";
+  readonly verdict: "yes" | "no" | "limited" | "disagrees" | "unknown";
   readonly reason: string;
   /** The zxid of the snapshot to pack. Empty for the newest one. */
   readonly snapshot: string;
+  /** A hash of all znodes at each requested zxid that the data passes through. */
+  readonly fingerprints: ReadonlyMap<bigint, string>;
 }
 
 export interface HostCopies {
@@ -48,8 +55,10 @@ export function buildListScript(serverHost: ServerHost): Text {
   return buildScript(serverHost, ["list_copies"]);
 }
 
-export function buildCheckScript(serverHost: ServerHost, { path, logs }: FoundCopy): Text {
-  return buildScript(serverHost, logs === undefined ? ["check_archive", path] : ["check_directories", path, logs]);
+/** `marks` are the zxids at which the copy is compared with others. */
+export function buildCheckScript(serverHost: ServerHost, { path, logs }: FoundCopy, marks: readonly bigint[]): Text {
+  const command = logs === undefined ? ["check_archive", path] : ["check_directories", path, logs];
+  return buildScript(serverHost, [...command, marks.join(" ")]);
 }
 
 /** The script prints the copy as an archive. `resumed` is an interrupted restore that began with this copy, if any. */
@@ -147,6 +156,7 @@ function parseCopy(block: Block, host: string, now: number): FoundCopy | undefin
   // A server that has only ever started has an empty snapshot.
   if (zxid === 0n && damage === undefined) return undefined;
   const time = parseTime(block);
+  const { loadable, loadProblem } = verdictFrom(block);
   return {
     host,
     path,
@@ -155,6 +165,8 @@ function parseCopy(block: Block, host: string, now: number): FoundCopy | undefin
     ...(time !== undefined && { time, ageSeconds: Math.round(now - time / 1000) }),
     dataId: block.get("data_id"),
     damage,
+    node: block.get("node"),
+    mismatch: loadable === "disagrees" ? loadProblem : undefined,
     logs: kind === "backup" ? undefined : block.get("logs"),
     source: block.has("time") ? identifyBackup(block) : undefined,
   };
@@ -164,7 +176,8 @@ const finalPeriod = /\.$/;
 
 function describeDamage(block: Block, zxid: bigint | undefined): string | undefined {
   if (block.has("damage")) return block.get("damage");
-  if (block.get("loadable") === "no") return block.get("load_problem") ?? "ZooKeeper can't load it";
+  const { loadable, loadProblem = "ZooKeeper can't load it" } = verdictFrom(block);
+  if (loadable === "no") return loadProblem;
   return zxid === undefined ? "it has no transaction ID" : undefined;
 }
 
@@ -183,6 +196,7 @@ export function identifyBackup(properties: Block): string {
 
 const hexadecimalZxid = /^0x[\da-f]{1,16}$/;
 const decimalZxid = /^\d+$/;
+const fingerprintLine = /^fingerprint=(0x[\da-f]+):(\w+)$/gm;
 
 export function parseZxid(text: string | undefined): bigint | undefined {
   return text !== undefined && hexadecimalZxid.test(text) ? BigInt(text) : undefined;
@@ -190,9 +204,13 @@ export function parseZxid(text: string | undefined): bigint | undefined {
 
 export function parseCheck(output: string): LoadCheck {
   const block = parseBlocks(output).find((each) => each.has("verdict"));
-  const verdict = (["yes", "no", "limited"] as const).find((each) => each === block?.get("verdict")) ?? "unknown";
+  const verdicts = ["yes", "no", "limited", "disagrees"] as const;
+  const verdict = verdicts.find((each) => each === block?.get("verdict")) ?? "unknown";
   const snapshot = decimalZxid.exec(block?.get("snapshot") ?? "")?.[0] ?? "";
-  return { verdict, reason: block?.get("reason") ?? "the check printed no result", snapshot };
+  const fingerprints = new Map(
+    Array.from(output.matchAll(fingerprintLine), ([, zxid = "", hash = ""]) => [BigInt(zxid), hash] as const),
+  );
+  return { verdict, reason: block?.get("reason") ?? "the check printed no result", snapshot, fingerprints };
 }
 
 const lineWithoutValue = /^\w+=$\n?/gm;

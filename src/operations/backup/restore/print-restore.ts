@@ -44,7 +44,8 @@ export function printRestore(restore: RestoreJson, palette: Palette, { omitsStep
   ]);
 }
 
-function loadingOf({ loadable, loadProblem }: RestoreJson["backup"]): string {
+function loadingOf({ loadable, disagrees, loadProblem }: RestoreJson["backup"]): string {
+  if (disagrees) return `yes, but it disagreed with the leader when it was taken, and either can be wrong`;
   const verdict = loadable === "yes" ? "yes, when it was taken" : `${loadable} (${loadProblem})`;
   return `${verdict}; the servers check it before they stop`;
 }

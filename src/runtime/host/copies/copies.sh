@@ -3,13 +3,14 @@
 # src/operations/backup/restore/find-copies.ts sets the variables, appends one of these commands, and reads its blocks of key=value lines:
 #
 #   list_copies                                the state of the server, its last restore, its data directories and the backups
-#   check_directories SNAPSHOTS LOGS           whether ZooKeeper can load the data, and from which snapshot
-#   check_archive FILE
+#   check_directories SNAPSHOTS LOGS MARKS     whether ZooKeeper can load the data, from which snapshot, and its fingerprints
+#   check_archive FILE MARKS
 #   pack_directories SNAPSHOTS LOGS FROM TO    prints an archive. The same two zxids give the same bytes, so a restore can resume
 #
 # A zxid is the ID of a transaction, and `position` is the last zxid in the selected files. The functions that aren't defined here
 # come from targets/runtime/host, such as backup/archive.sh. A check of the data answers with `VERDICT ZXID TIME REASON`, as in
-# `no - 0 it has no complete snapshot`. The verdict is `yes`, `no`, `limited` (by jute.maxbuffer) or `unknown`.
+# `no - 0 it has no complete snapshot`. The verdict is `yes`, `no`, `limited` (by jute.maxbuffer), `disagrees` or `unknown`.
+# Its other lines are key=value lines, such as the fingerprints at the zxids in MARKS.
 #: reads address backup_directories cluster corruption ensemble held load_user log_directories names node port position
 #: reads problem scratch service sizes snapshot_directories sources version
 #: sets began logs names position sizes snapshot snapshot_zxid snapshots sources target to unchanged work
@@ -228,30 +229,49 @@ report_verdict() {
   answer=$("$@")
   kill "$pulse"
   read -r verdict _ _ reason <<<"${answer%%$'\n'*}"
-  print_block "verdict=$verdict" "reason=$reason" "snapshot=${answer##*$'\n'}"
+  print_block "verdict=$verdict" "reason=$reason"
+  tail -n +2 <<<"$answer"
 }
 
 check_directories() {
   report_verdict load_directories "$@"
 }
 
-# Like a server, it falls back to older snapshots. The second line has the zxid of the snapshot.
+# Like a server, it falls back to older snapshots.
 load_directories() {
-  local snapshots logs snapshot snapshot_zxid position problem limit="" answer first="" index files
+  local snapshots logs snapshot snapshot_zxid position problem limit="" answer first=""
   while select_copy "$1" "$2" "$limit"; do
-    files=()
-    for index in "${!names[@]}"; do files+=("${names[index]##*/}" "${sources[index]}"); done
-    # With `stop`, the check ignores what follows `position`, because a running server may still append to its log.
-    answer=$(load_files "$position" stop "${files[@]}")
-    [[ $answer == no* ]] || { printf '%s\n' "$answer" "$snapshot_zxid" && return; }
+    answer=$(load_selected "$3")
+    if [[ $answer != no* ]]; then
+      printf '%s\n' "$answer" "snapshot=$snapshot_zxid"
+      if [[ $answer == yes* || $answer == disagrees* ]]; then print_earlier_fingerprints "$1" "$2" "$3" "$snapshot_zxid" "$position"; fi
+      return
+    fi
     first=${first:-$answer} limit=$((snapshot_zxid - 1))
     [ -n "$snapshot" ] || break
   done
   echo "${first:-no - 0 $problem}"
 }
 
+# load_selected MARKS: with `stop`, the check ignores what follows `position`, because a running server may still append to its log.
+load_selected() {
+  local index files=()
+  for index in "${!names[@]}"; do files+=("${names[index]##*/}" "${sources[index]}"); done
+  load_files "$position" stop "$1" "${files[@]}"
+}
+
+# print_earlier_fingerprints SNAPSHOTS LOGS MARKS FROM TO: a load from the snapshot FROM up to TO misses the marks before its
+# first transaction. An older snapshot can still lead to them.
+print_earlier_fingerprints() {
+  local mark
+  for mark in $3; do
+    ((mark <= $4 && mark != $5)) && select_copy "$1" "$2" $((mark)) $((mark)) && ((position == mark)) || continue
+    load_selected "$mark" | tail -n +2
+  done
+}
+
 check_archive() {
-  report_verdict load_archive "$1"
+  report_verdict load_archive "$@"
 }
 
 load_archive() (
@@ -263,7 +283,7 @@ load_archive() (
   [ $(($(stat -f -c '%a * %S' -- "$unpacked"))) -gt $((2 * $(size_of "$1"))) ] || { echo "unknown - 0 /var/tmp has too little space" && exit; }
   tar -x --force-local -f "$1" --no-same-owner --transform 's|.*/||' -C "$unpacked" || exit
   chown -hR -- "$load_user" "$unpacked" 2>/dev/null
-  load_verdict "$unpacked" "$unpacked"
+  load_verdict "$unpacked" "$unpacked" 0 "$2"
 )
 
 pack_directories() {

@@ -41,13 +41,17 @@ refuse_staging() {
 #   yes       the data loads
 #   no        it doesn't, so the backup is recorded as unloadable
 #   limited   the data is intact, but jute.maxbuffer is too low for it, so the restore is refused without blaming the backup
+#   disagrees the data loads, but differs from a leader's. The operator has chosen this side, so the restore continues
 #   unknown   the restore continues, because the software may only be installed later, and there may be no other backup
 require_loadable() {
   local verdict reason
   if id -u -- "${load_user-}" >/dev/null 2>&1 || [[ ${load_user-} =~ ^[0-9]+$ ]]; then chown -R -- "$load_user" "$snapshots$staged" "$logs$staged"; fi
   read -r verdict _ _ reason < <(load_verdict "$snapshots$staged" "$logs$staged" "$(staged_property zxid)")
-  if [ "$verdict" = unknown ] && [ "$(staged_property loadable)" = no ]; then verdict=no reason=$(staged_property load_problem); fi
-  [ "$verdict" != yes ] || return 0
+  # Up to mesosc 0.11, an archive that only disagrees could get the verdict `no`, with this reason.
+  if [[ $verdict == unknown && $(staged_property loadable) == no && $(staged_property load_problem) != "a digest shows that"* ]]; then
+    verdict=no reason=$(staged_property load_problem)
+  fi
+  [[ $verdict != yes && $verdict != disagrees ]] || return 0
   [ "$verdict" != unknown ] || { echo "unverified $reason"; return; }
   remove_staged
   [ "$verdict" != limited ] || refuse_restore "ZooKeeper couldn't start with the backup: $reason."

@@ -17,7 +17,7 @@ import { formatFlag, repeated, single, withClusterFlags } from "../flags.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
 import { selectedNodes } from "../node-selection.ts";
 import { UsageError, type ExitCode, type CliContext } from "../../../compiler/cli-context.ts";
-import { takeBackup } from "../../../operations/ssh/take-backups.ts";
+import { takeBackup, type Attempt } from "../../../operations/ssh/take-backups.ts";
 import { openSessions } from "../../../operations/ssh/sessions.ts";
 import { escapeControls } from "../../../compiler/diagnostics/escape-controls.ts";
 import { sshSettings, withSshFlags } from "../ssh-flags.ts";
@@ -80,17 +80,18 @@ async function takeAll(installations: readonly Installation[], ssh: SshSettings,
   try {
     for (const [{ name }, own] of groupBy(servers, ({ member }) => member.role)) {
       const attempts = await takeBackup(own, sessions);
-      for (const { node, archive, problem } of attempts) {
-        const line =
-          problem === undefined ? `Saved and verified ${archive}` : `cannot back up ${name} on ${node}: ${problem}`;
-        cli.stderr.write(`${escapeControls(line)}\n`);
-      }
-      isComplete &&= attempts.some(({ problem }) => problem === undefined);
+      for (const attempt of attempts) cli.stderr.write(`${escapeControls(describeAttempt(name, attempt))}\n`);
+      isComplete &&= attempts.some(({ problem, disagrees }) => problem === undefined || disagrees);
     }
   } finally {
     await sessions.close();
   }
   return isComplete;
+}
+
+function describeAttempt(ensemble: string, { node, archive, problem, disagrees }: Attempt): string {
+  if (problem === undefined) return `Saved and verified ${archive}`;
+  return disagrees ? `Saved ${archive}: ${problem}` : `cannot back up ${ensemble} on ${node}: ${problem}`;
 }
 
 /** Never empty. */

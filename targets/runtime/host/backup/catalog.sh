@@ -2,10 +2,11 @@
 #: environment MESOSC_BACKUP_KEEP MESOSC_BACKUP_NODES
 #: reads archive cluster ensemble every keep node prefix properties records schedule_file service stopped to
 #: sets archive file properties step_backups
-#: internal newest_first others
+#: internal disagreeing newest_first others
 
 # How many backups from before each kind of risky step are kept. Five cover an upgrade through every version from 3.4 to 3.9.
 step_backups=5
+earlier_mismatch="load_problem=(a digest shows that transactions are missing|the data loads, but differs from the leader's digest)"
 
 # Calls $1 for each archive, oldest first, with `file` and `properties` set. `properties` is empty if they can't be read.
 # If $2 is `all`, that includes the ensemble's archives with other node names, which may be former names of this host.
@@ -23,6 +24,8 @@ each_archive() {
       has_property cluster "$cluster" && has_property ensemble "$ensemble" && { [ "${2-}" = all ] || has_property node "$node"; } || continue
     fi
     [[ -z $properties || ! -e $records/$service.verdicts ]] || apply_later_verdict
+    # Scripts up to mesosc 0.11 recorded a mismatch of digests as `no` or `unknown`. See src/operations/compat/backup/digest-verdicts.ts.
+    [[ ! $properties =~ $earlier_mismatch ]] || set_verdict disagrees "the data differs from the leader's, and either can be wrong"
     "$1"
   done
 }
@@ -32,7 +35,11 @@ apply_later_verdict() {
   local line verdict problem
   line=$(awk -v node="$(property node)" -v time="$(property time)" '$1 == node && $2 == time { last = $0 } END { print last }' "$records/$service.verdicts")
   read -r _ _ verdict problem <<<"$line" && [ -n "$verdict" ] || return 0
-  properties=$(grep -v -E '^(loadable|load_problem)=' <<<"$properties")$'\n'loadable=$verdict${problem:+$'\n'load_problem=$problem}
+  set_verdict "$verdict" "$problem"
+}
+
+set_verdict() {
+  properties=$(grep -v -E '^(loadable|load_problem)=' <<<"$properties")$'\n'loadable=$1${2:+$'\n'load_problem=$2}
 }
 
 property() {
@@ -61,9 +68,13 @@ choose_if_wanted() {
 # better one. Manual and unreadable archives are never deleted, nor are those of another history (history.sh), or those of an
 # unfinished rollout, which MESOSC_BACKUP_KEEP lists.
 #
+# When a server begins to disagree with its leader, its last verified archive and its first one that disagrees are kept for good.
+# Later archives can be verified although they lack writes, because the server may have copied the wrong data or become the leader.
+#
 # A server may have stopped because its data is corrupt, so its scheduled backup only replaces others that were taken while stopped.
 prune() {
   local kind=$1 limit entry file newest_first=() surplus=() only_stopped="" verified=0 usable=0 all=0 others=0 rank
+  local disagreeing=""
   case $kind in
     manual) return ;;
     scheduled) if [ -n "$stopped" ]; then limit=1 only_stopped=yes; else limit=$keep; fi ;;
@@ -89,7 +100,21 @@ add_if_prunable() {
   [[ $'\n'${MESOSC_BACKUP_KEEP-}$'\n' != *$'\n'"$file"$'\n'* ]] || return 0
   [ -z "$only_stopped" ] || has_property stopped true || return 0
   [ "$file" != "${archive-}" ] && has_property reason "$kind" || return 0
-  if shares_history; then newest_first=("$(property loadable) $file" "${newest_first[@]}"); else others=$((others + 1)); fi
+  shares_history || { others=$((others + 1)) && return; }
+  if has_property loadable disagrees && [ -z "$disagreeing" ]; then
+    disagreeing=yes
+    keep_last_verified
+  else
+    if has_property loadable yes; then disagreeing=""; fi
+    newest_first=("$(property loadable) $file" "${newest_first[@]}")
+  fi
+}
+
+keep_last_verified() {
+  local index
+  for index in "${!newest_first[@]}"; do
+    if [[ ${newest_first[index]} == yes\ * ]]; then unset 'newest_first[index]' && return; fi
+  done
 }
 
 # Prints blocks of key=value lines, with an empty line between them: the schedule and its last run, and then each archive.

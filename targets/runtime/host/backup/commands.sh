@@ -140,7 +140,7 @@ verify() {
   echo "$1 is intact."
   print_verdict
   [ "$loadable" != yes ] || load_problem=""
-  if [[ $loadable == yes || $loadable == no ]] && mkdir -p "$records" 2>/dev/null; then
+  if [[ $loadable =~ ^(yes|no|disagrees)$ ]] && mkdir -p "$records" 2>/dev/null; then
     echo "$(property node) $(property time) $loadable $load_problem" >>"$records/$service.verdicts"
   fi
   [ "$loadable" != no ]

@@ -46,7 +46,7 @@ print_verdict() {
   case $loadable in
     yes) echo "Verified: ZooKeeper loads the backup." ;;
     no) echo "ZooKeeper can't load the backup: $load_problem." ;;
-    unknown) echo "Not verified: $load_problem." ;;
+    unknown | disagrees) echo "Not verified: $load_problem." ;;
   esac
 }
 

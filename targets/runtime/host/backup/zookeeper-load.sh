@@ -12,7 +12,7 @@ judge_files() {
     [[ ${names[index]} == *Epoch ]] || members+=("${names[index]##*/}" "${sources[index]}")
   done
   load_selection "${server_files[@]}"
-  [ "$loadable" != yes ] || rm -f -- "$records/$service.corrupt"
+  [[ $loadable != yes && $loadable != disagrees ]] || rm -f -- "$records/$service.corrupt"
   [ "$loadable" = no ] || return 0
   record_corruption "$load_problem"
   # A server also reads the log before its snapshot, which the archive may not need.
@@ -23,7 +23,7 @@ judge_files() {
 
 # The check must not hold the locks of a script that was killed.
 load_selection() {
-  read -r loadable _ _ load_problem < <(load_version=$version load_files "$zxid" "$extent" "$@" 6>&- 7>&-)
+  read -r loadable _ _ load_problem < <(load_version=$version load_files "$zxid" "$extent" "" "$@" 6>&- 7>&-)
   case $loadable in yes) load_problem="" ;; limited) loadable=unknown ;; esac
 }
 

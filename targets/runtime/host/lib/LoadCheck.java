@@ -1,20 +1,31 @@
 // Loads snapshots and logs with ZooKeeper's own classes, for load.sh. `npm run generate` compiles it into load-class.generated.sh.
 //
-// Usage: LoadCheck FILES WORK VERSION ZXID stop|all
+// Usage: LoadCheck FILES WORK VERSION ZXID stop|all [MARK...]
 //
 // It uses reflection, because the signatures differ between 3.4 and 3.9. It is one class for Java 7, so it has no lambdas.
+import java.io.BufferedInputStream;
+import java.io.DataInputStream;
+import java.io.EOFException;
 import java.io.File;
+import java.io.FileInputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.zip.CRC32;
 
 public class LoadCheck implements InvocationHandler {
   private static final String ZOOKEEPER = "org.apache.zookeeper.";
@@ -25,6 +36,9 @@ public class LoadCheck implements InvocationHandler {
   private final File work;
   private final String version;
   private final boolean stopsAtTarget;
+  /** The zxids at which the tree's fingerprint is printed. */
+  private final Set<Long> marks = new HashSet<>();
+  private final TreeMap<Long, File> logs = new TreeMap<>();
   private long target;
   private String installed = "";
   private Object tree;
@@ -42,6 +56,7 @@ public class LoadCheck implements InvocationHandler {
     version = words[2];
     target = Long.decode(words[3]);
     stopsAtTarget = words[4].equals("stop");
+    for (int index = 5; index < words.length; index++) marks.add(Long.decode(words[index]));
   }
 
   public static void main(String[] words) {
@@ -58,7 +73,6 @@ public class LoadCheck implements InvocationHandler {
   private void load() throws Exception {
     installed = String.valueOf(Class.forName(ZOOKEEPER + "Version").getMethod("getVersion").invoke(null)).replaceFirst("-.*", "");
     TreeMap<Long, File> snapshots = new TreeMap<>();
-    TreeMap<Long, File> logs = new TreeMap<>();
     Files.createDirectories(work.toPath());
     for (File file : files.listFiles()) {
       if (!file.canRead()) throw new FileNotFoundException(file.getName() + " can't be read by the service's user");
@@ -134,7 +148,6 @@ public class LoadCheck implements InvocationHandler {
     return digest != null && call(digest, "getTreeDigest").equals(call(tree, "getTreeDigest"));
   }
 
-  /** At a truncated record, a server continues with the next log. Only a digest shows that at the end of an epoch. */
   private void advance(long zxid, long milliseconds, Object digest) throws Exception {
     if (zxid <= position) return;
     boolean beginsEpoch = zxid >> 32 != position >> 32;
@@ -143,11 +156,82 @@ public class LoadCheck implements InvocationHandler {
       gap = position;
     }
     if (gap >= 0 && matchesTree(digest)) gap = -1;
-    if (beginsEpoch && replayed > 0 && mismatch == zxid) reject("a digest shows that transactions are missing after " + hex(position));
+    if (beginsEpoch && replayed > 0 && mismatch == zxid) requireWholeLog(zxid);
     position = zxid;
     time = Math.max(time, milliseconds);
     replayed++;
+    printFingerprint();
     if (stopsAtTarget && position >= target) conclude();
+  }
+
+  /**
+   * At a truncated record, a server continues with the next log, which leaves no gap in the zxids at the end of an epoch. The
+   * mismatch at `next` alone proves no damage, because the new leader may have the wrong data. Nor does the record alone, because
+   * a crash can interrupt a write that was never acknowledged.
+   */
+  private void requireWholeLog(long next) throws IOException {
+    Map.Entry<Long, File> log = logs.floorEntry(position);
+    if (log == null || log.getKey().equals(logs.floorKey(next)) || !hasBrokenRecord(log.getValue())) return;
+    reject(log.getValue().getName() + " has an incomplete record, and its digests show missing transactions after " + hex(position));
+  }
+
+  /** A record has a checksum, a length, a transaction and a "B". Only zeros may follow the last one. */
+  private static boolean hasBrokenRecord(File log) throws IOException {
+    try (DataInputStream input = new DataInputStream(new BufferedInputStream(new FileInputStream(log)))) {
+      input.skipBytes(LOG_HEADER_BYTES);
+      while (true) {
+        input.mark(12);
+        try {
+          input.readLong();
+          int length = input.readInt();
+          if (length <= 0) break;
+          input.skipBytes(length);
+          if (input.read() != 'B') return true;
+        } catch (EOFException end) {
+          break;
+        }
+      }
+      input.reset();
+      for (int value = input.read(); value != -1; value = input.read()) {
+        if (value != 0) return true;
+      }
+      return false;
+    }
+  }
+
+  /**
+   * Copies with the same history have the same fingerprint at the same zxid. ZooKeeper's own digest can't serve for that: it
+   * begins with 3.6, can be disabled, and depends on the locale. Prints nothing while the snapshot is ahead of the logs.
+   */
+  private void printFingerprint() throws Exception {
+    if (gap >= 0 || !marks.contains(position) || snapshotEnd() > position) return;
+    Method getNode = tree.getClass().getMethod("getNode", String.class);
+    Field data = getNode.getReturnType().getDeclaredField("data");
+    data.setAccessible(true);
+    long sum = 0;
+    Deque<String> paths = new ArrayDeque<>();
+    for (String path = ""; path != null; path = paths.poll()) {
+      Object node = getNode.invoke(tree, path);
+      // Each server writes /zookeeper/config and the usage of quotas itself.
+      if (node == null || path.equals("/zookeeper")) continue;
+      Object stat = node.getClass().getField("stat").get(node);
+      long modified = (Long) call(stat, "getMzxid");
+      if (Math.max(modified, (Long) call(stat, "getPzxid")) > position) return;
+      CRC32 checksum = new CRC32();
+      checksum.update((path + " " + modified + " " + call(stat, "getAversion") + " ").getBytes("UTF-8"));
+      if (data.get(node) != null) checksum.update((byte[]) data.get(node));
+      sum += checksum.getValue();
+      Collection<?> children = (Collection<?>) call(node, "getChildren");
+      if (children != null) for (Object child : children) paths.push(path + "/" + child);
+    }
+    System.out.println("\nfingerprint=" + hex(position) + ":" + Long.toHexString(sum));
+  }
+
+  /** From 3.6, a snapshot records the last transaction that it can include. 0 once that is replayed, and in older versions. */
+  private long snapshotEnd() throws Exception {
+    if (seriesOf(installed) < seriesOf("3.6")) return 0;
+    Object digest = call(tree, "getDigestFromLoadedSnapshot");
+    return digest == null ? 0 : (Long) call(digest, "getZxid");
   }
 
   private void rejectGap() {
@@ -171,8 +255,9 @@ public class LoadCheck implements InvocationHandler {
     if (gap >= 0) rejectGap();
     if (hasFallenBack) requireTrueOwners();
     if (position < target) reject("the transactions end at " + hex(position) + ", before " + hex(target));
-    // Servers keep running with a mismatch, and bugs in ZooKeeper can cause one on all of them.
-    if (mismatch != 0) report("unknown", "the data loads, but differs from the leader's digest at transaction " + hex(mismatch));
+    if (replayed == 0) printFingerprint();
+    // A mismatch doesn't show whether this server or the leader has the wrong data.
+    if (mismatch != 0) report("disagrees", "the data loads, but differs from the leader's at transaction " + hex(mismatch) + ", and either can be wrong");
     report("yes", "ZooKeeper " + installed + " loads the data");
   }
 

@@ -3,37 +3,41 @@
 # Both functions print one line, `VERDICT ZXID TIME REASON`:
 #
 #   VERDICT   `yes` if a server would start with an unbroken history, `no` if it would fail or silently lack transactions,
-#             `limited` if only jute.maxbuffer keeps it from starting, or `unknown`
+#             `limited` if only jute.maxbuffer keeps it from starting, `disagrees` if it would start with data that differs from
+#             the digest that a leader has logged, or `unknown`
 #   ZXID      the last transaction that was loaded, such as 0x10000004e, or `-`
 #   TIME      of that transaction, in seconds since 1970; 0 if the logs have none after the snapshot
 #   REASON    a clause for the operator
 #
+# MARKS are zxids, separated by spaces. For each one that the data passes through, a line `fingerprint=ZXID:HASH` follows.
+#
 # src/compiler/generate/load-check.ts generates the variables.
 #: reads load_classes load_image load_java load_options load_path load_user load_version
 
-# load_verdict SNAPSHOTS LOGS [ZXID]: for two `version-2` directories, which can be the same. The data must reach ZXID.
+# load_verdict SNAPSHOTS LOGS [ZXID [MARKS]]: for two `version-2` directories, which can be the same. The data must reach ZXID.
 load_verdict() {
   local file files=()
   for file in "$1"/snapshot.* "$2"/log.*; do
     if [[ -f $file && ${file##*/} =~ ^(snapshot|log)\.[0-9a-f]{1,16}(\.gz|\.snappy)?$ ]]; then files+=("${file##*/}" "$file"); fi
   done
-  if [ ${#files[@]} = 0 ]; then echo "unknown - 0 no snapshot and no log were found"; else load_files "${3:-0}" all "${files[@]}"; fi
+  if [ ${#files[@]} = 0 ]; then echo "unknown - 0 no snapshot and no log were found"; else load_files "${3:-0}" all "${4-}" "${files[@]}"; fi
 }
 
-# load_files ZXID stop|all NAME PATH…: with `stop`, it ignores what follows ZXID, so a server may still be appending to the logs.
+# load_files ZXID stop|all MARKS NAME PATH…: with `stop`, it ignores what follows ZXID, so a server may still be appending to the logs.
 load_files() {
   (link_and_load "$@")
 }
 
 link_and_load() {
-  local links zxid=$1 extent=$2 bytes=0 paths=() result
+  local links zxid=$1 extent=$2 bytes=0 paths=() result ascii marks
+  read -r -a marks <<<"$3"
   [ -n "${load_java-}" ] || { echo "unknown - 0 the service has no load check"; exit; }
   umask 022
   links=$(mktemp -d /tmp/mesosc-load.XXXXXX 2>/dev/null) || { echo "unknown - 0 can't write to /tmp"; exit; }
   trap 'rm -rf -- "$links"' EXIT
   { chmod 755 "$links" && mkdir "$links/files" && print_load_class >"$links/LoadCheck.class"; } 2>/dev/null ||
     { echo "unknown - 0 can't write to /tmp"; exit; }
-  shift 2
+  shift 3
   while [ $# -gt 0 ]; do
     # A container doesn't inherit open files.
     if [[ $2 == /proc/self/* && -z $load_image ]]; then paths+=("$2"); else paths+=("$(readlink -m -- "$2")"); fi
@@ -43,9 +47,7 @@ link_and_load() {
   done
   result=$(run_load_check UTF-8)
   # Digests include paths in the encoding of the server's locale.
-  if [[ $result == *digest* ]]; then
-    result=$(run_load_check US-ASCII | grep ^yes || echo "$result")
-  fi
+  if [[ $result == disagrees* || $result == no*digest* ]] && ascii=$(run_load_check US-ASCII) && [[ $ascii == yes* ]]; then result=$ascii; fi
   if [[ $result =~ ^no\ .*Unreasonable\ length\ =\ ([0-9]{1,9}), ]]; then result=$(without_limit "${BASH_REMATCH[1]}" || echo "$result"); fi
   echo "$result"
   # The trap needs the local variable.
@@ -79,7 +81,7 @@ run_load_check() {
     options+=(-XX:+UseSerialGC -XX:TieredStopAtLevel=1)
   fi
   options+=(-XX:+SuppressFatalErrorMessage "-Dfile.encoding=$1" "-Djava.io.tmpdir=$links/work" "${properties[@]}")
-  words=(LoadCheck "$links/files" "$links/work" "$load_version" "$zxid" "$extent")
+  words=(LoadCheck "$links/files" "$links/work" "$load_version" "$zxid" "$extent" "${marks[@]}")
   # The service's user may own the JAR files, so root must not run them.
   if [[ $load_user =~ ^[0-9]+$ ]]; then ids=$load_user:$load_user
   elif id -u -- "$load_user" >/dev/null 2>&1; then ids=$(id -u -- "$load_user"):$(id -g -- "$load_user")
@@ -87,7 +89,7 @@ run_load_check() {
   output=$({ rm -rf -- "$links/work" && mkdir "$links/work" && chown "$ids" "$links/work" &&
     if [ -n "$load_image" ]; then load_in_container; else load_on_host; fi; } 2>&1 </dev/null)
   status=$?
-  if grep -q '^verdict ' <<<"$output"; then sed -n 's/^verdict //p' <<<"$output"
+  if grep -q '^verdict ' <<<"$output"; then sed -n 's/^verdict //p' <<<"$output" && sed -n '/^fingerprint=/p' <<<"$output"
   elif [ $status = 124 ]; then echo "unknown - 0 the check didn't finish within $seconds seconds"
   elif [ $status = 137 ]; then echo "unknown - 0 the check was killed, probably for lack of memory"
   else output=${output%%$'\n'*} && echo "unknown - 0 ${output:-the check exited with status $status}"

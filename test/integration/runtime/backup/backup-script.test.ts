@@ -266,6 +266,24 @@ describe.skipIf(lacks("root", "util-linux"))("the backup script", () => {
     expect(filesIn(to)).toEqual([name(11), unverified, verified]);
   });
 
+  test("keeps the archives from the start of a disagreement, even after later ones are verified", async () => {
+    const { backup, to, addArchive, judge } = await host({ files: simple, server: { zxid: 5n }, settings: "keep = 1" });
+    const name = (day: number): string => `prod-main-zk1-202001${day}T000000Z.tar`;
+    for (const day of [10, 11]) addArchive(name(day), "node=zk1\nreason=scheduled\nloadable=yes");
+    const earlierVerdict = "loadable=no\nload_problem=a digest shows that transactions are missing after 0x4";
+    for (const day of [12, 13]) addArchive(name(day), `node=zk1\nreason=scheduled\n${earlierVerdict}`);
+    judge("no");
+    await backup("run");
+    judge("disagrees");
+    const disagreeing = basename(archiveOf(await backup("run")));
+    expect(filesIn(to)).toEqual([name(10), name(11), name(12), disagreeing]);
+    expect((await backup("list")).stdout).not.toMatch(/^(corrupt=|loadable=no)/m);
+    judge("yes");
+    archiveOf(await backup("run"));
+    const verified = basename(archiveOf(await backup("run")));
+    expect(filesIn(to)).toEqual([name(11), name(12), verified]);
+  });
+
   test("saves corrupt data only on request, and reports it until the data is replaced", async () => {
     const { backup, to, data, judge } = await host({ files: simple, server: { zxid: 5n }, settings: "keep = 1" });
     const good = archiveOf(await backup("run"));

@@ -83,7 +83,8 @@ export async function host({
     to,
     backup,
     /** Sets what the load check reports from now on. */
-    judge: (verdict: "yes" | "no" | "unknown") => writeFileSync(join(folder, "verdict"), `${verdict} - 0 it is a test`),
+    judge: (verdict: "yes" | "no" | "disagrees" | "unknown") =>
+      writeFileSync(join(folder, "verdict"), `${verdict} - 0 it is a test`),
     /** Takes a backup, and returns its members in order. */
     async members(...words: readonly string[]): Promise<Record<string, Buffer>> {
       const names = extract(archiveOf(await backup("take", ...words, "manual")), extracted);

@@ -60,7 +60,7 @@ describe.skipIf(lacks("root", "util-linux", "java", "zookeeper"))("the load chec
       { ahead: "0", log: "1,2,3,1,2,3,4", verdict: /^yes 0x4 / },
       { ahead: "0", log: "1,2,3,1", verdict: /^yes 0x3 / },
       { ahead: "3", log: "1,2,3,4", verdict: /^yes 0x4 / },
-      { ahead: "5", log: "1,2,3,4", verdict: /^unknown 0x4 .* differs from the leader's digest at transaction 0x1$/ },
+      { ahead: "5", log: "1,2,3,4", verdict: /^disagrees 0x4 .* differs from the leader's at transaction 0x1,/ },
     ].map((each) => ({ ...each, folder: temporaryFolder() }));
     const words = cases.flatMap(({ folder, ahead, log }) => [folder, ahead, log]);
     await runAsync("java", [

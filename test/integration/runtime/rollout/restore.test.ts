@@ -103,6 +103,18 @@ ${unchanged}
 running`);
   });
 
+  test.each(["disagrees", "unknown"])(
+    "stages a backup that 0.11 rejected for a digest, if its check is now %s",
+    async (verdict) => {
+      const steps = `
+printf '%s\\n' '#!/bin/sh' 'echo verdict ${verdict} - 0 it is a test' >/java && chmod +x /java
+export load_java=/java load_user=root
+printf '%s\\n' loadable=no 'load_problem=a digest shows that transactions are missing after 0x4' >>/packed/backup.properties && repack
+step stage >/dev/null; phase`;
+      expect(await printedBy(server + steps)).toBe("staged");
+    },
+  );
+
   test("refuses a bad archive, a missing disk and a full disk, and leaves nothing behind", async () => {
     const steps = `
 before=$(see)

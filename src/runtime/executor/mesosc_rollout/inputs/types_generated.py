@@ -153,7 +153,7 @@ class BackupMetadata(TypedDict):
     reason: str
     stale: NotRequired[bool]
     stopped: NotRequired[bool]
-    loadable: NotRequired[Literal["no", "yes"]]
+    loadable: NotRequired[Literal["disagrees", "no", "yes"]]
     loadProblem: NotRequired[str]
 
 

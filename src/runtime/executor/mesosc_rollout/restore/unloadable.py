@@ -44,6 +44,8 @@ def advice(run: Run, time: str) -> str:
     if not listed:
         return ""
     archives = [each for own in listed for each in own]
+    if any(each.loadable == "disagrees" for each in archives):
+        return "some of the other archives disagree, so choose from all copies of the data: mesosc restore"
     # The other archives of a server with corrupt data probably have the same fault.
     suspects = {each.node for each in archives if each.loadable == "no"}
     usable = [each for each in archives if each.loadable != "no"]

@@ -174,6 +174,15 @@ test("status reports corrupt data with its repair, and a backup that couldn't be
   expect(exitCode).toBe(1);
 });
 
+test("status doesn't call a server corrupt because 0.11 did for a digest", async () => {
+  const why = "a digest shows that transactions are missing after 0x4";
+  const head = `corrupt=${why}\n${failed.replace("the disk is full", `the data was corrupt: ${why}`)}`;
+  const saved = `${listing({ ages: [10] }).trimEnd()}\nloadable=no\nload_problem=${why}\n`;
+  const { results } = await status({ m1: saved, m2: listing({ ages: [10], head }), m3: listing({ ages: [10] }) });
+  expect(results).not.toMatch(/corrupt|resync/);
+  expect(unwrapped(results).match(/either can be wrong/g)).toHaveLength(2);
+});
+
 test("the JSON of status has the age of the last backup, if it is known", async () => {
   const json = JSON.parse((await status({ m1: collected.m1 }, cluster, "--format", "json")).results);
   expect(json.services[0].backup).toMatchObject({ lastBackupAgeSeconds: 600, overdue: false });

@@ -100,6 +100,11 @@ test.each([
     { list4: survivor.replace("63", "70"), "out.deployed": state(1, 4, 5) },
     "Recommended: 127.9.9.4:/var/lib/zookeeper/version-2,",
   ],
+  [
+    "that copies without fingerprints may differ",
+    { list2: survivor, list3: blank },
+    "couldn't be compared with the data of zk2",
+  ],
   ["a stale checkout if no host has a copy", { list1: blank, list2: blank, list3: blank }, "update your checkout"],
   ["two IDs that are equally likely", { list2: survivor.replace("id=a", "id=b"), list3: blank }, "If you know which"],
   ["a server that doesn't answer", { list2: survivor.replace("waiting", "unknown") }, "may be serving"],
@@ -127,6 +132,20 @@ test.each([[[]], [["zk1:/var/lib/zookeeper/version-2/"]]])(
     expect(packed()).toBe(`/var/lib/zookeeper/version-2.before /log 16 ${0x100000063}`);
   },
 );
+
+test.each([
+  "loadable=disagrees\nload_problem=it differs",
+  "loadable=no\nload_problem=a digest shows that transactions are missing after 0x4",
+  "loadable=unknown\nload_problem=the data loads, but differs from the leader's digest at transaction 0x4",
+])("the operator must choose if a server's last backup has %j", async (verdict) => {
+  const list1 = `${survivor}${backup.trimEnd()}\n${verdict}\n\n`;
+  const { restore, hasRun } = project({ list1, list2: blank, list3: blank });
+  const { exitCode, results } = await restore(["--confirm", "main", "--format", "json"]);
+  const copies = [{ damage: null }, { damage: null, mismatch: expect.any(String) }];
+  expect(JSON.parse(results)).toMatchObject({ disagreement: true, recommended: null, copies });
+  expect([exitCode, (await restore([], answering(""))).exitCode, hasRun()]).toEqual([1, 1, false]);
+  expect(results).not.toContain("full_restart");
+});
 
 test("stops if the survivor has accepted writes since the list", async () => {
   const next1 = head("serving") + data("server", "", "0x200000004");
