@@ -59,6 +59,7 @@ const fixable: readonly string[] = [
   "setting-misplaced",
   "setting-overridden",
   "string-blank-line",
+  "sync-unsafe",
   "syntax-error",
   "unit-implausible",
   "unit-missing",

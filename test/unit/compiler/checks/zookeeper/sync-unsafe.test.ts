@@ -1,12 +1,13 @@
 // The settings that prevent lost writes, and the notice for an ensemble without them.
 import { describe, expect, test } from "vitest";
-import { analysisOf } from "../../../../helpers/analyze.ts";
+import { analysisOf, settingsWith } from "../../../../helpers/analyze.ts";
 import { mesosc } from "../../../../helpers/cli.ts";
 import { basicSettings, checkFiles, composeFile, zooCfg, type Files } from "../../../../helpers/daemon-files.ts";
 import { afterFix, help, messages } from "../../../../helpers/findings.ts";
 import { temporaryFolder } from "../../../../helpers/folder.ts";
 
 const code = "sync-unsafe";
+const given = { settings: settingsWith(code) };
 const gap = "a gap in the leader's log";
 
 function ensemble(version: string, settings = "", servers = "z*"): string {
@@ -46,7 +47,7 @@ describe("a cluster file", () => {
     ["3.10.0", "-1 unset", undefined],
   ])("for %s generates %s, and is exposed to %s", (version, values, defects) => {
     expect(workaroundsIn(ensemble(version))).toEqual([values, values, values]);
-    expect(messages(code, ensemble(version))).toEqual(
+    expect(messages(code, ensemble(version), given)).toEqual(
       defects === undefined ? [] : [`ZooKeeper ${version} can lose acknowledged writes because of ${defects}`],
     );
   });
@@ -58,7 +59,7 @@ describe("a cluster file", () => {
 
   test("gives a standalone server the settings, but no notice", () => {
     expect(workaroundsIn(ensemble("3.8.4", "", "z1"))).toEqual(["-1 true"]);
-    expect(messages(code, ensemble("3.4.14", "", "z1"))).toEqual([]);
+    expect(messages(code, ensemble("3.4.14", "", "z1"), given)).toEqual([]);
   });
 
   test.each([
@@ -70,18 +71,18 @@ describe("a cluster file", () => {
     ["3.8.4", "snapshotSizeFactor = 0.5", undefined],
     ["3.9.7", "forceSnapshotSync = false", undefined],
   ])("for %s with `%s` is exposed to %s", (version, setting, defect) => {
-    expect(messages(code, ensemble(version, `  ${setting}\n`))).toEqual(
+    expect(messages(code, ensemble(version, `  ${setting}\n`), given)).toEqual(
       defect === undefined ? [] : [expect.stringMatching(new RegExp(`^without .* because of ${defect}$`))],
     );
   });
 
   test("gets one fix for both settings", () => {
     const source = ensemble("3.8.4", "  snapshotSizeFactor = 0.33\n  forceSnapshotSync = false\n");
-    expect(afterFix(code, source)).toBe(ensemble("3.8.4"));
+    expect(afterFix(code, source, given)).toBe(ensemble("3.8.4"));
   });
 
   test("for a version without the settings is advised to upgrade", () => {
-    expect(help(code, ensemble("3.4.14"))).toMatch(/^upgrade to 3\.9\./);
+    expect(help(code, ensemble("3.4.14"), given)).toMatch(/^upgrade to 3\.9\./);
   });
 });
 
