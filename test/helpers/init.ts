@@ -1,4 +1,5 @@
 // The init systems and platforms that mesosc supports, and a small service to try on them.
+import { listOf } from "../../src/compiler/catalog/condition.ts";
 import { linkedBuiltinTargets } from "../../src/compiler/workspace/workspace.ts";
 import type { DaemonTarget, FileFacts, InitTarget, Platform } from "../../src/compiler/targets/target.ts";
 import type { Service } from "../../src/compiler/generate/tree.ts";
@@ -79,11 +80,15 @@ export function platformsWith(init: string): readonly string[] {
   return [...kinds.values()];
 }
 
-/** Sets the options that have no safe default, unless `block` does. */
+/** Sets the options that have no safe default, unless `block` does. Skips those that only another setting requires. */
 export function requiredSettings({ options }: DaemonTarget, block = ""): string {
   return [...options.values()]
     .flatMap(({ name, unsafeDefault }) =>
-      unsafeDefault === undefined || block.includes(`${name} =`) ? [] : [`${name} = ${unsafeDefault.keep}`],
+      unsafeDefault === undefined ||
+      listOf(unsafeDefault.when).some(({ option }) => option !== undefined) ||
+      block.includes(`${name} =`)
+        ? []
+        : [`${name} = ${unsafeDefault.keep}`],
     )
     .join("  ");
 }

@@ -26,7 +26,8 @@ export function isRequired({ required, facts }: Option, member: Member): boolean
 
 /** Whether the cluster file leaves the option to a default that it must not rely on. */
 export function hasUnsafeDefault(facts: OptionFacts, member: Member): boolean {
-  if (facts.unsafeDefault === undefined || isInvalid(member, facts)) return false;
+  if (facts.unsafeDefault === undefined || isInvalid(member, facts) || member.unsetOptions.has(facts.name))
+    return false;
   const setting = settingOf(member, facts.name);
   return setting?.keySpan === undefined && applies(facts.unsafeDefault, member, setting);
 }

@@ -59,6 +59,12 @@ options:
     summary: Directory for log files; if unset, no log files are written
     type: path
     unpruned: true
+    unsafeDefault:
+      when: { option: quiet, is: "true" }
+      unless: { option: log_dir }
+      why: with `quiet = true` and no log directory, Mesos discards all messages except fatal errors
+      help: set `quiet = false` to log to standard error, or `log_dir = "/var/log/mesos{instance}"` to write log files
+      keep: '"/var/log/mesos{instance}"'
     notes:
       - text: Mesos starts a new file at each restart and whenever a file is full, and never deletes the old ones.
         sources:

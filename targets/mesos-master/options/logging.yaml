@@ -38,6 +38,12 @@ options:
     summary: Directory for log files; if unset, no log files are written
     type: path
     unpruned: true
+    unsafeDefault:
+      when: { option: quiet, is: "true" }
+      unless: { option: log_dir }
+      why: with `quiet = true` and no log directory, Mesos discards all messages except fatal errors
+      help: set `quiet = false` to log to standard error, or `log_dir = "/var/log/mesos"` to write log files
+      keep: '"/var/log/mesos"'
     notes:
       - text: Mesos starts a new file at each restart and whenever a file is full, and never deletes the old ones.
         sources:
@@ -76,7 +82,7 @@ options:
     default:
       - { value: false }
     notes:
-      - text: The journal then contains only fatal errors. All other messages are in `log_dir`.
+      - text: Without `log_dir`, the master logs only fatal errors.
         sources:
           - "apache/mesos: src/logging/logging.cpp (initialize)"
     risky:

@@ -1,5 +1,6 @@
 // default-unsafe: an option without which a daemon starts, but may lose its state or disclose data.
 import { hasUnsafeDefault } from "../../model/conditions.ts";
+import { instanceSuffix } from "../../model/layout-of.ts";
 import { optionsWith } from "../../model/option-relations.ts";
 import { roleTitle } from "../../model/role-title.ts";
 import { declareRoleCheck } from "../check.ts";
@@ -13,7 +14,7 @@ export default declareRoleCheck({
   // Existing files have the daemon's own defaults, which `import` writes down.
   existingFiles: false,
   title: "option without a safe default",
-  why: `For a few options, no value is right for every cluster, and the daemon doesn't report a wrong one. With a different \`zk_path\` from the one that it has used, Chronos starts without its jobs. Without \`resolvers\`, Mesos-DNS sends the names that your hosts look up to a public DNS server. So the cluster file has to set these options.
+  why: `For a few options, no value is right for every cluster, and the daemon doesn't report a wrong one. With a different \`zk_path\` from the one that it has used, Chronos starts without its jobs. Without \`resolvers\`, Mesos-DNS sends the names that your hosts look up to a public DNS server. With \`quiet = true\` and no \`log_dir\`, Mesos discards its log. So the cluster file has to set these options.
 
 If mesosc has deployed the cluster without the option, the quick fix writes the value that is in use. For any other running cluster, \`mesosc import\` writes it. Commands that deploy nothing, such as \`status\`, \`restart\` and \`restore\`, work in spite of this error.`,
   bad: `
@@ -21,16 +22,17 @@ framework chronos on m[1..2] { jvm { version = 8 } }
 ^^^^^^^^^^^^^^^^^ no \`zk_path\``,
   good: ["jvm {", 'zk_path = "/chronos"  jvm {'],
   *checkRole(role, cluster) {
+    const fill = (text: string): string => text.replaceAll("{instance}", instanceSuffix(role.instance));
     for (const facts of optionsWith(role.target, "unsafeDefault")) {
       const member = role.members.find((each) => hasUnsafeDefault(facts, each));
       if (member === undefined || facts.unsafeDefault === undefined) continue;
       const { why, help, keep } = facts.unsafeDefault;
       yield {
         span: role.span,
-        message: `${roleTitle(role)} has to set \`${facts.name}\`: ${why}`,
+        message: `the cluster file has to set \`${facts.name}\` for ${roleTitle(role)}: ${why}`,
         label: `no \`${facts.name}\``,
-        help: targetAdvice(cluster, member, help),
-        fix: addSetting(role, `${facts.name} = ${keep}`),
+        help: targetAdvice(cluster, member, fill(help)),
+        fix: addSetting(role, `${facts.name} = ${fill(keep)}`),
       };
     }
   },

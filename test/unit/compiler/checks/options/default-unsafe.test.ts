@@ -1,4 +1,4 @@
-// The defaults of frameworks: the unsafe ones are replaced or removed, and a running cluster can keep them.
+// The defaults of daemons: the unsafe ones are replaced or removed, and a running cluster can keep them.
 import { describe, expect, test } from "vitest";
 import { messageOf } from "../../../../../src/compiler/diagnostics/describe.ts";
 import { applyEdits } from "../../../../../src/compiler/diagnostics/fixes.ts";
@@ -54,6 +54,33 @@ describe("an option without a safe default", () => {
     expect(text).toMatch(setting);
     expect(found(text)).toEqual([]);
     expect(comparison?.flatMap(({ differences }) => differences)).toEqual([]);
+  });
+});
+
+describe("a quiet Mesos", () => {
+  const withRoles = (roles: string): string => `cluster c { os = debian12  versions { mesos = 1.11.0-0.9.0 } }
+node m1 at 10.0.0.1
+ensemble main on m1
+${roles}
+`;
+
+  test.each([
+    ["masters on m1 { quiet = true }", "/var/log/mesos"],
+    ["masters on m1\nagents on m1 { quiet = true }", "/var/log/mesos"],
+    ["masters on m1\nagents on m1\nagents as gpu on m1 { port = 5052  quiet = true }", "/var/log/mesos-gpu"],
+  ])("requires log_dir in %j, and the fix keeps the log", (roles, directory) => {
+    const [error] = found(withRoles(roles));
+    if (error?.fix === undefined) throw new Error("there is no error with a fix");
+    const fixed = applyEdits(error.span.source, error.fix.edits);
+    expect(fixed).toContain(`log_dir = "${directory}"`);
+    expect(found(fixed)).toEqual([]);
+  });
+
+  test("can do without log files, as import states", async () => {
+    const { checked } = analysisOf(withRoles("masters on m1 { quiet = true  log_dir = unset }"));
+    const { text = "" } = checked === undefined ? {} : await importAgain(checked);
+    expect(text).toMatch(/log_dir += unset/);
+    expect(found(text)).toEqual([]);
   });
 });
 

@@ -130,7 +130,12 @@ describe.each([
     /^information: .*ignores it if `JMXPORT`/,
     "environment { JMXLOCALONLY = true }",
   ],
-  [masters, "quiet = true", /^information: .*discards all messages/, 'quiet = true  log_dir = "/logs"'],
+  [
+    masters,
+    "quiet = true  log_dir = unset",
+    /^information: .*discards all messages/,
+    'quiet = true  log_dir = "/logs"',
+  ],
   [
     masters,
     acls,
