@@ -27,7 +27,7 @@ export function servicesOn(cluster: Cluster, node: Node): InstalledService[] {
       .slice(0, position)
       .filter(({ member }) => member.role.kind !== installation.member.role.kind);
     const names = needed.map(({ layout }) => layout.service.name);
-    return { service: serviceOf(installation, names), ...installation };
+    return { service: serviceOf(installation, names, installations), ...installation };
   });
 }
 

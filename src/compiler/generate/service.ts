@@ -8,7 +8,7 @@ import { effectiveText } from "../model/member-settings.ts";
 import { isOnCommandLine } from "../model/secret-settings.ts";
 import { limitsOf } from "../model/service-settings.ts";
 import { createsUser, serviceUser } from "../model/service-user.ts";
-import { normalizePath, stateDirectoriesOf } from "../model/state-directories.ts";
+import { isSystemDirectory, isWithin, normalizePath, stateDirectoriesOf } from "../model/state-directories.ts";
 import { joinTexts, Secret, type Text } from "../../support/secret.ts";
 import type { ArgumentFacts, LayoutFacts } from "../targets/target.ts";
 import { argumentsOf, type Argument } from "./arguments.ts";
@@ -17,8 +17,12 @@ import { fillPath, fillPlaceholders, placeholdersKnown } from "./placeholders.ts
 import type { Service } from "./tree.ts";
 import { unitLinesOf } from "./unit-lines.ts";
 
-/** `after` names the services of the node that start before this one. */
-export function serviceOf(installation: Installation, after: readonly string[]): Service {
+/** `after` names the services of the node that start before this one. `onNode` has all daemons of the node. */
+export function serviceOf(
+  installation: Installation,
+  after: readonly string[],
+  onNode: readonly Installation[] = [installation],
+): Service {
   const { member, layout } = installation;
   const facts = layout.service;
   const fill = (text: string): string => fillPlaceholders(text, installation);
@@ -34,7 +38,7 @@ export function serviceOf(installation: Installation, after: readonly string[]):
   const { defaults = {}, form } = facts.arguments ?? {};
   const unset = Object.entries(defaults).filter(([name]) => settingOf(member, name) === undefined);
   const state = stateDirectoriesOf(member).map(({ base, below }) => base + below);
-  const logs = logDirectories(installation);
+  const logs = closedDirectories(installation, onNode);
   const service: Service = {
     name: facts.name,
     description: fill(facts.description),
@@ -77,15 +81,33 @@ export function serviceOf(installation: Installation, after: readonly string[]):
   return unitLines.length === 0 ? service : { ...service, unitLines };
 }
 
-/** Omits a directory that is or contains one of the service's others, because an agent's tasks must reach their sandboxes. */
-function logDirectories(installation: Installation): readonly string[] {
+/**
+ * The log directories to close to other users. Omits those that other users must be able to enter: a system directory, a
+ * directory with data, such as the sandboxes of an agent's tasks, and the parent of a directory that a service of the node uses.
+ */
+function closedDirectories(installation: Installation, onNode: readonly Installation[]): readonly string[] {
+  const logs = onNode.flatMap(logDirectoriesOf);
+  const data = onNode.flatMap(dataDirectoriesOf);
+  const isShared = (path: string): boolean =>
+    isSystemDirectory(path) ||
+    data.some((other) => isWithin(other, path)) ||
+    logs.some((other) => other !== path && isWithin(other, path));
+  return [...new Set(logDirectoriesOf(installation))].filter((path) => !isShared(path));
+}
+
+function logDirectoriesOf(installation: Installation): readonly string[] {
+  return pathsOf(installation.member.role.target.logDirectories, installation);
+}
+
+function dataDirectoriesOf(installation: Installation): readonly string[] {
   const { member, layout } = installation;
-  const entries = member.role.target.logDirectories;
-  const pathsOf = (some: readonly string[]): string[] =>
-    some.flatMap((entry) => directory(entry, installation)).map(normalizePath);
-  const options = (layout.service.directories ?? []).filter((each) => !each.startsWith("/") && !entries.includes(each));
-  const others = pathsOf(options);
-  return [...new Set(pathsOf(entries))].filter((path) => !others.some((other) => `${other}/`.startsWith(`${path}/`)));
+  const isDataOption = (entry: string): boolean =>
+    !entry.startsWith("/") && !member.role.target.logDirectories.includes(entry);
+  return pathsOf((layout.service.directories ?? []).filter(isDataOption), installation);
+}
+
+function pathsOf(entries: readonly string[], installation: Installation): readonly string[] {
+  return entries.flatMap((entry) => directory(entry, installation)).map(normalizePath);
 }
 
 /**

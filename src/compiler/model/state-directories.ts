@@ -72,6 +72,18 @@ export function runsGuard(words: readonly string[]): boolean {
   return /^\/bin\/sh \/etc\/mesosc\/[^\s/]+-(?:guard|keystore)\.sh(?: user)?$/.test(words.join(" "));
 }
 
+const systemDirectories = new Set(
+  (
+    "/ /bin /boot /dev /etc /home /lib /lib64 /opt /proc /root /run /sbin /srv /sys /tmp /usr /usr/bin /usr/lib " +
+    "/usr/local /usr/sbin /var /var/lib /var/log /var/run /var/tmp"
+  ).split(" "),
+);
+
+/** Takes a normalized path. */
+export function isSystemDirectory(path: string): boolean {
+  return systemDirectories.has(path);
+}
+
 /** Whether `path` is the directory itself or anything in it. Both are normalized. */
 export function isWithin(path: string, directory: string): boolean {
   return path === directory || path.startsWith(directory === "/" ? "/" : `${directory}/`);

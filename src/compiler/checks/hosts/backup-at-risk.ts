@@ -7,8 +7,8 @@ import { membersOf, membersOn, type Cluster, type Node } from "../../model/clust
 import { roleTitle } from "../../model/role-title.ts";
 import { isWritten, settingSpan, spanKey } from "../../model/spans.ts";
 import { declareCheck } from "../check.ts";
-import { isSystemDirectory, serviceDirectoriesOf, volatileDirectoryOf } from "./directories.ts";
-import { isWithin } from "../../model/state-directories.ts";
+import { serviceDirectoriesOf, volatileDirectoryOf } from "./directories.ts";
+import { isSystemDirectory, isWithin } from "../../model/state-directories.ts";
 
 export default declareCheck({
   code: "backup-at-risk",

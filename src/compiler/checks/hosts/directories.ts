@@ -23,18 +23,6 @@ export function serviceDirectoriesOf(member: Member): ServiceDirectory[] {
   });
 }
 
-const systemDirectories = new Set(
-  (
-    "/ /bin /boot /dev /etc /home /lib /lib64 /opt /proc /root /run /sbin /srv /sys /tmp /usr /usr/bin /usr/lib " +
-    "/usr/local /usr/sbin /var /var/lib /var/log /var/run /var/tmp"
-  ).split(" "),
-);
-
-/** Takes a normalized path. */
-export function isSystemDirectory(path: string): boolean {
-  return systemDirectories.has(path);
-}
-
 /** Directories whose contents don't last, with the reason. */
 const volatileDirectories: Readonly<Record<string, string>> = {
   "/tmp": "the system cleans at boot or after a few days",

@@ -2,9 +2,8 @@
 import { layoutOf } from "../../model/layout-of.ts";
 import { roleTitle } from "../../model/role-title.ts";
 import { declareRoleCheck } from "../check.ts";
-import { isSystemDirectory } from "./directories.ts";
 import { writtenSettings } from "../../model/member-settings.ts";
-import { normalizePath } from "../../model/state-directories.ts";
+import { isSystemDirectory, normalizePath } from "../../model/state-directories.ts";
 import { existingFilesAt } from "../../diagnostics/spell.ts";
 import { writtenKey } from "../../model/spans.ts";
 
