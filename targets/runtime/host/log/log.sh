@@ -17,7 +17,9 @@ rotate() {
   gzip -f "$log.1"
 }
 
+# With a redirection of the call instead of `exec`, dash would keep copies of the caller's pipes or terminal open.
 limit_size() {
+  exec </dev/null >/dev/null 2>&1
   while kill -0 "$1"; do
     [ "$(stat -L -c %s "$log" || echo 0)" -le "$limit" ] || rotate
     sleep 5
@@ -28,6 +30,6 @@ umask 027
 true >>"$log"
 # This includes rotated copies, such as NAME.log.1.gz and NAME.log-20270105.
 chmod o= "$log"*
-if [ $# -gt 1 ]; then limit_size "$2" </dev/null >/dev/null 2>&1 & fi
+if [ $# -gt 1 ]; then limit_size "$2" & fi
 # A problem with the log doesn't prevent the start.
 exit 0
