@@ -408,8 +408,8 @@ export interface OptionFacts extends VersionRange, TypeFacts {
   readonly invalidates?: NonEmpty<Invalidation>;
   /** The daemon deletes everything in this directory when it starts. */
   readonly emptied?: VersionRange;
-  /** The daemon adds log files to this directory, and never deletes them. */
-  readonly unpruned?: true;
+  /** The daemon adds log files to this directory, and doesn't delete them: always, or under these conditions. */
+  readonly unpruned?: true | Conditional;
   /** The versions in which the option is deprecated. `use` names the replacement. */
   readonly deprecated?: VersionRange & { readonly use?: OptionName; readonly note?: NonEmptyString };
   /** Set for options that operators must not set, because mesosc does or because the service would not run. */

@@ -37,7 +37,7 @@ options:
   - name: log_dir
     summary: Directory for log files; if unset, no log files are written
     type: path
-    unpruned: true
+    unpruned: { unless: { option: cleanup_log_files, not: "0" } }
     unsafeDefault:
       when: { option: quiet, is: "true" }
       unless: { option: log_dir }
@@ -45,7 +45,7 @@ options:
       help: set `quiet = false` to log to standard error, or `log_dir = "/var/log/mesos"` to write log files
       keep: '"/var/log/mesos"'
     notes:
-      - text: Mesos starts a new file at each restart and whenever a file is full, and never deletes the old ones.
+      - text: Mesos starts a new file at each restart and whenever a file is full, and keeps the old ones. Only ClusterD can delete them, with `cleanup_log_files`.
         sources:
           - "apache/mesos@1.11.0: src/logging/logging.cpp; the bundled glog 0.4.0 has no log cleaner"
 

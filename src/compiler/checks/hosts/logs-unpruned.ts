@@ -3,6 +3,7 @@ import { groupBy } from "../../../support/group-by.ts";
 import { advise, onEach, removal } from "../../diagnostics/advice.ts";
 import { formatList } from "../../diagnostics/wording.ts";
 import type { Role, Setting } from "../../model/cluster.ts";
+import { applies } from "../../model/conditions.ts";
 import { optionsWith } from "../../model/option-relations.ts";
 import { hasValue } from "../../model/option-values.ts";
 import { roleTitle } from "../../model/role-title.ts";
@@ -23,17 +24,18 @@ export default declareCheck({
   title: "log directory that grows without limit",
   why: `With \`log_dir\`, a Mesos master or agent starts a new file there at each restart and whenever a file is full. Neither Mesos nor mesosc deletes the old files, so they eventually fill the disk.
 
-Without \`log_dir\`, Mesos writes the same messages only to standard error, and its web interface doesn't show them. They go to the journal, to syslog or to the service's log file, all of which are rotated. The change restarts the services, and leaves the existing files for you to delete.
+Without \`log_dir\`, Mesos writes the same messages only to standard error, and its web interface doesn't show them. They go to the journal, to syslog or to the service's log file, all of which are rotated. Removing the setting restarts the services, and leaves the existing files for you to delete.
 
-To keep the log files, prune them on each host, for example with the line \`e /var/log/mesos - - - 14d\` in /etc/tmpfiles.d/mesos.conf. mesosc can't see such a job, so allow this diagnostic afterward. Only \`mesosc check\` and editors show it, and it never fails \`--strict\`.`,
+To keep the log files, set \`cleanup_log_files\` with ClusterD 0.4.0 or newer. With other versions, prune them on each host, for example with the line \`e /var/log/mesos - - - 14d\` in /etc/tmpfiles.d/mesos.conf. mesosc can't see such a job, so allow this diagnostic afterward. Only \`mesosc check\` and editors show it, and it never fails \`--strict\`.`,
   bad: `
 masters on m[1..3] { log_dir = "/var/log/mesos" }
 ^^^^^^^ \`log_dir\` grows without limit`,
   good: "masters on m[1..3]",
   *run({ roles }) {
     const logs = roles.flatMap((role) =>
-      optionsWith(role.target, "unpruned").flatMap(({ name }): LogDirectory[] => {
-        const [setting] = role.members.flatMap((member) => member.settings.get(name) ?? []);
+      optionsWith(role.target, "unpruned").flatMap(({ name, unpruned }): LogDirectory[] => {
+        const members = role.members.filter((member) => typeof unpruned !== "object" || applies(unpruned, member));
+        const [setting] = members.flatMap((member) => member.settings.get(name) ?? []);
         return setting === undefined ? [] : [{ role, name, setting }];
       }),
     );

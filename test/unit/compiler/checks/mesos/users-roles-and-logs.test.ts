@@ -54,6 +54,18 @@ testMessages(
       'masters on m[1..3] { log_dir = "/var/log/mesos" }\nagents on a[1..2] { log_dir = "/var/log/mesos" }',
       "nothing deletes the old log files of masters and agents in /var/log/mesos",
     ],
+    "ClusterD deletes old files": [
+      'masters on m[1..3] { version = 1.11.0-0.9.0  log_dir = "/logs"  cleanup_log_files = 14 }',
+      0,
+    ],
+    "ClusterD keeps all files": [
+      'masters on m[1..3] { version = 1.11.0-0.9.0  log_dir = "/logs"  cleanup_log_files = 0 }',
+      "nothing deletes the old log files of masters in /logs",
+    ],
+    "a version without a cleanup": [
+      'masters on m[1..3] { version = 1.11.0  log_dir = "/logs" }',
+      "nothing deletes the old log files of masters in /logs",
+    ],
     "the default": ["masters on m[1..3]\nagents on a[1..2]", 0],
     "no log files": ["masters on m[1..3] { log_dir = unset }", 0],
   },
