@@ -35,7 +35,10 @@ it.skipIf(lacks(...rollouts))("a rollout that raises initLimit follows a refusal
   // Nothing keeps a follower from returning.
   const follower = (await leaderOf(lab, servers)) === hosts.z1 ? "z2" : "z1";
   assertSucceeded(await mesosc(`stop ${follower} --yes`));
-  adviceIn(await mesosc(`start ${follower} --yes`), 0);
+  // Its data is only in its log, so the size is unknown while it is stopped.
+  const start = await mesosc(`start ${follower} --yes`);
+  assertSucceeded(start);
+  expect(start.output).toMatch(/can't check that `initLimit`/);
 
   const before = await pids(servers);
   adviceIn(await mesosc("preflight"), 1);
