@@ -76,6 +76,23 @@ export function analyze(input: AnalysisInput): Analysis {
   return { ...analysis, diagnostics: masked.slice(0, diagnostics.length), allowed: masked.slice(diagnostics.length) };
 }
 
+/**
+ * For a command that checks the cluster file before it compares. If that fails for a missing statement, the earlier state may
+ * have better advice: after `zk[1..3]` became `zk[1,3,4]`, `myid-changed` has the IDs that `myid-positional` can only ask for.
+ * Never turns a failed analysis into a successful one.
+ */
+export async function withAdviceFromHistory(
+  analysis: Analysis,
+  readHistory: (cluster: Cluster) => Promise<History | undefined> | undefined,
+): Promise<Analysis> {
+  const { cluster, diagnostics, input } = analysis;
+  const lacksStatement = diagnostics.filter(isError).some(({ code }) => code.isAssumption === true);
+  const history = cluster !== undefined && lacksStatement ? await readHistory(cluster) : undefined;
+  if (history === undefined) return analysis;
+  const compared = analyze({ ...input, history });
+  return compared.checked === undefined ? compared : analysis;
+}
+
 /** The diagnostics of a base are compared with those of the cluster, so neither can be masked yet. */
 function analyzeUnmasked(input: AnalysisInput): Analysis {
   const { main, host, targets, settings = noSettings } = input;

@@ -1,5 +1,5 @@
 // The parts of the library that Node.js and browsers share.
-import { analyze, type Analysis, type AnalysisInput } from "../../compiler/analysis.ts";
+import { analyze, withAdviceFromHistory, type Analysis, type AnalysisInput } from "../../compiler/analysis.ts";
 import { diagnosticsJson, type DiagnosticJson } from "../../compiler/diagnostics/formats/json.ts";
 import { printText } from "../../compiler/diagnostics/formats/text.ts";
 import { plain } from "../../compiler/diagnostics/palette.ts";
@@ -144,9 +144,15 @@ export async function differenceFrom(saved: string, input: CompleteInput, disk: 
   if (typeof saved !== "string")
     throw new TypeError('the snapshot must be a string: read its file with the encoding "utf8"');
   const request = await readInput(input, disk, { withholdsSecrets: true });
-  const cluster = requireChecked(analyze(request));
+  const before = withUnixLines(saved);
+  const analysis = await withAdviceFromHistory(analyze(request), async (cluster) => {
+    if (!isSnapshot(before)) return undefined;
+    const { historyOfSnapshot } = await import("../../readers/hosts/stores/snapshot-state.ts");
+    return historyOfSnapshot({ saved: before, cluster, targets: request.targets });
+  });
+  const cluster = requireChecked(analysis);
   const trees = generate(cluster);
-  const [before, after] = [withUnixLines(saved), printSnapshot(trees)];
+  const after = printSnapshot(trees);
   if (isSameSnapshot(before, after) || isSameSnapshot(before, printSnapshot(trees, undefined, maskAsVersion07)))
     return "";
   const difference = snapshotDifference("snapshot", before, after);

@@ -6,7 +6,7 @@ import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { clusterOfSnapshot } from "../../../compiler/emit/snapshot.ts";
 import { readIntactEntries } from "../../../compiler/emit/snapshot-diff.ts";
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
-import type { CheckedCluster } from "../../../compiler/model/cluster.ts";
+import type { Cluster } from "../../../compiler/model/cluster.ts";
 import { optionsWith } from "../../../compiler/model/option-relations.ts";
 import type { ClusterRecord } from "../../../compiler/record/record.ts";
 import { isUnknownText } from "../../../compiler/record/value.ts";
@@ -19,8 +19,8 @@ export interface SnapshotRequest {
   /** The text of the earlier snapshot. */
   readonly saved: string;
   /** Its file, for messages. */
-  readonly path?: string;
-  readonly cluster: CheckedCluster;
+  readonly path?: string | undefined;
+  readonly cluster: Cluster;
   readonly targets: Targets;
   /** The nodes of a partial snapshot. */
   readonly selected?: ReadonlySet<string> | undefined;
@@ -35,27 +35,36 @@ export interface SnapshotFindings extends Pick<Analysis, "diagnostics" | "allowe
 
 /** Reports no `allow` comment as unused, because the deployed state can need one that the snapshot no longer does. */
 export async function checkAgainstSnapshot(request: SnapshotRequest): Promise<SnapshotFindings> {
-  const { saved, path, cluster, targets, selected } = request;
-  const entries = readIntactEntries(`${saved.trimEnd()}\n`);
-  if (entries === undefined) {
+  const { targets, selected } = request;
+  const history = historyOfSnapshot(request);
+  if (history === undefined) {
     const skipped =
       "the snapshot was edited or has a merge conflict, so server IDs and state locations weren't compared";
     return { diagnostics: [], allowed: [], skipped: [skipped] };
   }
-  const previous = recoverRecord(entries, cluster, selected, targets);
-  const { diagnostics, allowed } = await request.analyzeWith({
-    owner: clusterOfSnapshot(saved),
-    record: previous,
-    origin: { kind: "snapshot", path },
-    // A snapshot is also compared after a rename.
-    use: "forced",
-  });
+  const { diagnostics, allowed } = await request.analyzeWith(history);
   const aboutChanges = (all: readonly Diagnostic[]): readonly Diagnostic[] => all.filter(comparesStates);
-  const compared = previous.nodes.filter(({ name }) => selected?.has(name) !== false);
+  const compared = history.record.nodes.filter(({ name }) => selected?.has(name) !== false);
   return {
     diagnostics: aboutChanges(diagnostics),
     allowed: aboutChanges(allowed),
     skipped: describeUnknown(compared, targets),
+  };
+}
+
+/** Undefined if the snapshot isn't intact. */
+export function historyOfSnapshot(
+  request: Omit<SnapshotRequest, "analyzeWith">,
+): (History & { readonly record: ClusterRecord }) | undefined {
+  const { saved, path, cluster, targets, selected } = request;
+  const entries = readIntactEntries(`${saved.trimEnd()}\n`);
+  if (entries === undefined) return undefined;
+  return {
+    owner: clusterOfSnapshot(saved),
+    record: recoverRecord(entries, cluster, selected, targets),
+    origin: { kind: "snapshot", path },
+    // A snapshot is also compared after a rename.
+    use: "forced",
   };
 }
 

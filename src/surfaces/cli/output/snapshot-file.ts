@@ -1,7 +1,7 @@
 // `mesosc compile --format snapshot`: prints a snapshot, writes it to a file, or compares it with that file.
 import { statSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
-import type { Analysis } from "../../../compiler/analysis.ts";
+import { withAdviceFromHistory, type Analysis } from "../../../compiler/analysis.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import type { History } from "../../../compiler/checks/history.ts";
 import { hideInformationIfErrors, isError } from "../../../compiler/reporting.ts";
@@ -38,7 +38,13 @@ export async function compileSnapshot(cli: CliContext, file: string, flags: Flag
   const disk = unchangingDisk();
   const analyzeWith = (history?: History): Promise<Analysis> =>
     analyzeFile(cli, file, flags, { disk, historyOf: () => Promise.resolve(history), withholdsSecrets: true });
-  const analysis = await analyzeWith();
+  const alone = await analyzeWith();
+  const analysis = await withAdviceFromHistory(alone, async (cluster) => {
+    if (existing === undefined || !isSnapshot(existing)) return undefined;
+    const { historyOfSnapshot } = await import("../../../readers/hosts/stores/snapshot-state.ts");
+    const selected = selectedNodes(repeated(flags, "node"), alone);
+    return historyOfSnapshot({ saved: existing, path: output, cluster, targets: alone.targets, selected });
+  });
   const { checked: cluster, targets } = analysis;
   if (cluster === undefined) {
     printFindings(cli, analysis);

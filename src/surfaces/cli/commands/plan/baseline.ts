@@ -69,7 +69,8 @@ export async function findBaseline(call: PlanCall): Promise<Baseline | undefined
   // `from` isn't an output directory, so it should have files collected from the hosts.
   if (!existsSync(resolve(cli.folder, from)) && isRevision(resolve(cli.folder, file), from))
     throw new UsageError(`${escapeControls(from)} does not exist`, `did you mean \`--since ${escapeControls(from)}\`?`);
-  const analysis = await analyzeFile(cli, file, flags);
+  // A missing statement is reported by the analysis that compares with these files.
+  const analysis = await analyzeFile(cli, file, flags, { acceptsAssumptions: true });
   const cluster = checkedOrReported(cli, analysis);
   return cluster && readHostFiles(cli, from, cluster, analysis.targets);
 }

@@ -92,6 +92,22 @@ test.each([
   expect((await run(servers("2..4", remedy))).exitCode).toBe(0);
 });
 
+test("after a server is removed, the advice has the snapshot's IDs instead of the new positions", async () => {
+  const { run, read } = await commit(servers("1..5"));
+  const [saved, removed, remedy] = [read(), servers("1,3,5"), "ids = { z1: 1, z3: 3, z5: 5 }"];
+  for (const flags of [["--check"], []]) {
+    const { exitCode, messages } = await run(removed, ...flags);
+    expect([exitCode, read()]).toEqual([1, saved]);
+    expect(messages).toContain(`to keep the IDs, set \`${remedy}`);
+    expect(messages).not.toContain("myid-positional");
+  }
+  await expect(snapshotDiff({ source: { text: removed } }, saved)).rejects.toMatchObject({
+    diagnostics: [{ code: "myid-changed" }],
+  });
+  const allowed = removed.replace("ensemble", "# mesosc: allow myid-changed never deployed\nensemble");
+  expect((await run(allowed)).messages).toContain("error[myid-positional]");
+});
+
 test("an allow comment accepts the change, and isn't reported as unused later", async () => {
   const { run } = await commit(servers("1..3"));
   const allowed = (settings = ""): string =>
