@@ -191,6 +191,8 @@ export interface Deployment {
   readonly versionOrigin: Origin;
   /** The innermost block that sets the version, if any does. */
   readonly versionLevel?: "override" | "role" | "node" | "cluster" | undefined;
+  /** The written version, if the operating system's package runs instead. */
+  readonly ignoredVersion?: Span | undefined;
   readonly packaging: string;
   readonly packagingOrigin: Origin;
   readonly init: InitTarget;

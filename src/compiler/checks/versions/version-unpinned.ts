@@ -1,14 +1,15 @@
 // version-unpinned: a daemon whose version the cluster file has to state, but doesn't.
 import { groupBy } from "../../../support/group-by.ts";
-import { compareVersions, type Version } from "../../catalog/version.ts";
+import { compareVersions } from "../../catalog/version.ts";
 import { advise, clusterOwner, either, newValue, type Advice } from "../../diagnostics/advice.ts";
-import type { Fix } from "../../diagnostics/code.ts";
+import { replaceText, type Fix } from "../../diagnostics/code.ts";
 import { joinNames } from "../../link/names/collapse-ranges.ts";
 import { membersOf, type Cluster, type Member } from "../../model/cluster.ts";
 import { withRelease } from "../../model/member-settings.ts";
 import { recommendedVersion } from "../../model/recommended-version.ts";
 import { appendItems } from "../../syntax/edits.ts";
 import { productVersions } from "../../targets/facts/product-versions.ts";
+import type { Span } from "../../text/source.ts";
 import { declareCheck } from "../check.ts";
 import { addClusterSetting } from "../fixes.ts";
 import { supportsCgroups } from "../hosts/cgroups-unsupported.ts";
@@ -41,11 +42,23 @@ ensemble main on z[1..3] { packaging = tarball  user = zookeeper }
       const ofProgram = membersOf(cluster.roles.filter(({ target }) => target.program === role.target.program));
       const current = adviseCurrent(cluster, use, ofProgram);
       const assumed = advise`\`versions { ${role.target.program} = ${newValue(clusterOwner, ["versions", role.target.program], release)} }\``;
-      const fix = pinAssumed(cluster, release, ofProgram);
-      if (layout.ofPlatform === true) {
+      const fix = pinAssumed(cluster, member, ofProgram);
+      const unsafePackage = `${node.platform.title} packages ${title}, which can lose acknowledged writes and has no setting to prevent that`;
+      if (member.ignoredVersion !== undefined) {
+        yield {
+          span: member.ignoredVersion,
+          message: unsafePackage,
+          label: `${release} would run instead`,
+          help: either(
+            [advise`use ${current}`, advise`accept the risk with ${newValue(role, "version", release)}`],
+            ";\nor ",
+          ),
+          fix,
+        };
+      } else if (layout.ofPlatform === true) {
         yield {
           span,
-          message: `${node.platform.title} packages ${title}, which can lose acknowledged writes and has no setting to prevent that`,
+          message: unsafePackage,
           label: "no `version`",
           help: either(
             [advise`use ${current}`, advise`accept the risk with ${assumed} in the cluster block`],
@@ -99,19 +112,30 @@ function adviseCurrent(
   return versionAdvice(cluster, members, best ?? member.release);
 }
 
-/** States `release` for exactly the members for which it is assumed. Nodes with different packages can have different ones. */
-function pinAssumed(cluster: Cluster, release: Version, ofProgram: readonly Member[]): Fix | undefined {
-  const unstated = ofProgram.filter(({ versionOrigin }) => versionOrigin.kind === "default");
-  const members = unstated.filter((member) => member.release === release);
-  if (members.length === unstated.length)
-    return addClusterSetting(cluster, `${members[0]?.role.target.program} = ${release}`, "versions");
+/** States the member's version for exactly the members that get it in the same way. Nodes can have different packages. */
+function pinAssumed(
+  cluster: Cluster,
+  { release, role, ignoredVersion }: Member,
+  ofProgram: readonly Member[],
+): Fix | undefined {
+  // These members have the same written version, or none at all.
+  const alike = ofProgram.filter((member) => writtenVersion(member) === ignoredVersion);
+  const members = alike.filter((member) => member.release === release);
+  if (members.length === alike.length) {
+    if (ignoredVersion !== undefined) return replaceText(ignoredVersion, release);
+    return addClusterSetting(cluster, `${role.target.program} = ${release}`, "versions");
+  }
   const setting = `version = ${release}`;
   const edits = Array.from(
     groupBy(members, ({ role }) => role),
-    ([role, own]) => {
+    ([each, own]) => {
       const nodes = joinNames(own.map(({ node }) => node.name));
-      return appendItems(role.syntax, [own.length === role.members.length ? setting : `on ${nodes} { ${setting} }`]);
+      return appendItems(each.syntax, [own.length === each.members.length ? setting : `on ${nodes} { ${setting} }`]);
     },
   );
   return { title: `Add \`${setting}\``, edits };
+}
+
+function writtenVersion({ versionOrigin, ignoredVersion }: Member): Span | undefined {
+  return versionOrigin.kind === "written" ? versionOrigin.span : ignoredVersion;
 }

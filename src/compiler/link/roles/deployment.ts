@@ -100,6 +100,7 @@ function readDeployment(service: Service): Deployment {
     version: dataVersion(service.target, version.value),
     versionOrigin: version.origin,
     versionLevel: chosen.level,
+    ignoredVersion: chosen.origin.kind === "written" && version !== chosen ? chosen.origin.span : undefined,
     packaging: packaging.value,
     packagingOrigin: packaging.origin,
     ...init,

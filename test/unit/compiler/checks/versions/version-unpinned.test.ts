@@ -55,6 +55,11 @@ test.each([
   expect(diagnosticsOf(source, strict).map((each) => describe(each).help)).toEqual([expect.stringMatching(expected)]);
 });
 
+test("a version that the package overrides isn't reported as missing", () => {
+  const errors = diagnosticsOf(servers("{ os = debian11 }", "{ version = 3.9.7 }"), strict).filter(isError);
+  expect(errors.map(describe)).toMatchObject([{ label: "3.4.13 would run instead" }]);
+});
+
 function filesOf(source: string, given = {}): string {
   return printSnapshot(generate(analysisOf(source, given).checked ?? expect.unreachable(source)));
 }
@@ -63,6 +68,9 @@ test.each([
   servers(""),
   servers("{ os = rhel9 }"),
   servers("{\n  os = debian11\n}"),
+  servers("{ os = debian11 }", "{ version = 3.9.7 }"),
+  servers("{ os = debian11  versions { zookeeper = 3.4.14 } }"),
+  `cluster c { os = debian12  versions { zookeeper = 3.8.0 } }\nnode z1 at 10.0.0.1 { os = debian11 }\nnode z[2..3] at 10.0.0.[2..3]\nensemble main on z*\n`,
   mesos("", 'framework marathon on z*\nframework chronos on z* { zk_path = "/chronos" }\n'),
   mesos("{ versions { marathon = 1.9.109 } }", "framework marathon on z*\n"),
   `cluster c\nnode z1 at 10.0.0.1 { os = debian11 }\nnode z2 at 10.0.0.2 { os = rhel9 }\nnode z3 at 10.0.0.3\nensemble main on z*\n`,
