@@ -10,7 +10,7 @@ export interface Gap {
 
 interface Numbered {
   readonly name: string;
-  /** The same for names that differ only in this number: `zk#-east` for `zk03-east`. */
+  /** The same for names that differ only in this number: `zk#` for `zk03`. */
   readonly series: string;
   readonly number: number;
   readonly digits: string;
@@ -18,6 +18,10 @@ interface Numbered {
 
 /** `allServers` includes the servers of other ensembles, because `zk[1..3]` and `zk[4..6]` can be two complete ones. */
 export function findGaps(names: readonly string[], allServers: readonly string[] = names): readonly Gap[] {
+  // `zk1-a, zk2-b, zk3-a` is one series across sites, but `zk1-a, zk2-a, zk1-b` has one for each site.
+  const countsAcrossSites = new Set(allServers.map(withoutSite)).size === new Set(allServers).size;
+  const numbersOf = (name: string): readonly Numbered[] =>
+    findNumbers(name, countsAcrossSites ? withoutSite(name) : name);
   const taken = new Set(allServers.flatMap(numbersOf).map(({ series, number }) => `${series} ${number}`));
   const gaps: Gap[] = [];
   for (const [series, own] of groupBy(names.flatMap(numbersOf), (each) => each.series)) {
@@ -36,11 +40,16 @@ export function findGaps(names: readonly string[], allServers: readonly string[]
   return gaps;
 }
 
-/** `r2n1` belongs to the series `r#n1` and `r2n#`. */
-function numbersOf(name: string): readonly Numbered[] {
-  return Array.from(name.matchAll(/\d+/g), ({ 0: digits, index }) => ({
+/** `zk3` for `zk3-east` and `zk3.dc2.example.com`. A host name with several numbers, such as `r2n1`, is unchanged. */
+function withoutSite(name: string): string {
+  return /^[^\d.]*\d+(?=[^\d.]*(?:\.|$))/.exec(name)?.[0] ?? name;
+}
+
+/** `stem` is the part of the name that counts. `r2n1` belongs to the series `r#n1` and `r2n#`. */
+function findNumbers(name: string, stem: string): readonly Numbered[] {
+  return Array.from(stem.matchAll(/\d+/g), ({ 0: digits, index }) => ({
     name,
-    series: `${name.slice(0, index)}#${name.slice(index + digits.length)}`,
+    series: `${stem.slice(0, index)}#${stem.slice(index + digits.length)}`,
     number: Number(digits),
     digits,
   }));

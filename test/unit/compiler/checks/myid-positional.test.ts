@@ -21,6 +21,9 @@ test.each([
   ["zk0, zk2, zk3", "{ zk0: 1, zk2: 2, zk3: 3 }"],
   ["n102, n103, n104", "{ n102: 1, n103: 2, n104: 3 }"],
   ["zk1-dc1, zk3-dc1, zk4-dc1", "{ zk1-dc1: 1, zk3-dc1: 2, zk4-dc1: 3 }"],
+  ["zk1-a, zk3-c, zk4-d", "{ zk1-a: 1, zk3-c: 2, zk4-d: 3 }"],
+  ["zk1.dc1, zk3.dc3, zk4.dc2", "{ zk1.dc1: 1, zk3.dc3: 2, zk4.dc2: 3 }"],
+  ["zk1-a, zk3-a, zk1-b, zk2-b, zk3-b", "{ zk1-a: 1, zk3-a: 2, zk1-b: 3, zk2-b: 4, zk3-b: 5 }"],
   ["zk01, zk02, zk04", "{ zk01: 1, zk02: 2, zk04: 3 }"],
 ])("the fix for %s pins the current IDs", (names, ids) => {
   expect(fixesOf(clusterOf(names))).toEqual([`Add \`ids = ${ids}\``]);
@@ -36,6 +39,8 @@ test.each([
   ["node101, node102, node103", ""],
   ["zk10, zk20, zk30", ""],
   ["zk11, zk12, zk21", ""],
+  ["zk1-a, zk2-b, zk3-c, zk4-a, zk5-b", ""],
+  ["zk1-a, zk2-a, zk1-b, zk2-b, zk1-c", ""],
   ["zk1, zk2, zk4", "{ ids = { zk4: 3 } }"],
 ])("%s %s suggests no removal", (names, block) => {
   expect(fixesOf(clusterOf(names, block))).toEqual([]);
