@@ -14,7 +14,7 @@ export default declareCheck({
   title: "node without an operating system",
   why: `The operating system determines the init system, the paths of the generated files, and the version of ZooKeeper that the distribution packages. With the files for a different system, a service may not start, or may run a version that ignores some of its options. So \`os\` has no default.
 
-Set \`os\` in the cluster block, and in the block of each node that differs. \`mesosc explain os\` lists the names. If the cluster was deployed without \`os\`, its files are those for Debian 12, and the quick fix keeps them. Commands that deploy nothing, such as \`status\`, \`restart\` and \`restore\`, work in spite of this error.`,
+Set \`os\` in the cluster block, and in the block of each node that differs. \`mesosc explain os\` lists the names. If the cluster was deployed without \`os\`, its files are those for Debian 12, and the quick fix keeps them. The commands that you may need in an outage, such as \`status\`, \`restart\` and \`restore\`, work in spite of this error.`,
   bad: `
 cluster c
         ^ no \`os\`

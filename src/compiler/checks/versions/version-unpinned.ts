@@ -27,7 +27,7 @@ export default declareCheck({
 
 ZooKeeper 3.4 can lose acknowledged writes, and has no setting that prevents it. If the operating system packages that version, as Debian 11 and Ubuntu 22.04 do, use a current tarball, or accept the risk by naming the package's version.
 
-If the cluster was deployed without a version, the quick fix writes the one that its files were generated for, so that nothing changes. Commands that deploy nothing, such as \`status\`, \`restart\` and \`restore\`, work in spite of this error.`,
+If the cluster was deployed without a version, the quick fix writes the one that its files were generated for, so that nothing changes. The commands that you may need in an outage, such as \`status\`, \`restart\` and \`restore\`, work in spite of this error.`,
   bad: `
 cluster c { os = debian12 }
 node z[1..3] at 10.0.0.[1..3]
@@ -73,7 +73,8 @@ ensemble main on z[1..3] { packaging = tarball  user = zookeeper }
           label: "no `version`",
           help: either(
             [
-              advise`set the version that the hosts run, or for a new cluster ${current}`,
+              advise`set the version that the hosts run`,
+              advise`for a new cluster, use ${current}`,
               advise`if the cluster was deployed without a version, ${assumed} in the cluster block keeps its files`,
             ],
             ";\n",

@@ -48,7 +48,7 @@ masters on m*`,
         label: "IDs follow the order of the selector",
         help: either(
           [
-            advise`state the IDs; running servers have theirs in the file myid\nby position: ${assignment(ensemble, "ids", positions)}`,
+            advise`set the IDs; if the servers are running, use the IDs in their myid files\nby position: ${assignment(ensemble, "ids", positions)}`,
             byName !== positions && advise`by name: ${assignment(ensemble, "ids", byName)}`,
           ],
           "\n",
