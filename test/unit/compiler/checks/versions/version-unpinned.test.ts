@@ -9,6 +9,7 @@ import { generate } from "../../../../../src/compiler/generate/generate.ts";
 import { printSnapshot } from "../../../../../src/compiler/emit/snapshot.ts";
 import { isError } from "../../../../../src/compiler/reporting.ts";
 import { analysisOf, diagnosticsOf, settingsWith } from "../../../../helpers/analyze.ts";
+import { backupArchive } from "../../../../helpers/backup-archive.ts";
 import { mesosc } from "../../../../helpers/cli.ts";
 import { testMessages } from "../../../../helpers/findings.ts";
 import { strictFolder } from "../../../../helpers/folder.ts";
@@ -110,6 +111,14 @@ test.each(["stop", "start", "restart"])("`%s` accepts the file, and gets as far 
   const { messages } = await mesosc([command, "z9"], { folder: strictFolder({ "cluster.mesos": unstated }) });
   expect(messages).toContain("z9");
   expect(messages).not.toMatch(/os-assumed|version-unpinned/);
+});
+
+test("`restore` plans from a backup", async () => {
+  const folder = strictFolder({ "cluster.mesos": unstated });
+  writeFileSync(join(folder, "a.tar"), backupArchive());
+  const { exitCode, results, messages } = await mesosc(["restore", "a.tar", "--dry-run"], { folder });
+  expect(exitCode, messages).toBe(0);
+  expect(results).toMatch(/^Restore /);
 });
 
 test("the commit that adds the statements gets a plan, which compares the files", async () => {
