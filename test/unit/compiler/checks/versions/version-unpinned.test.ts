@@ -70,6 +70,7 @@ test.each([
   servers("{ os = rhel9 }"),
   servers("{\n  os = debian11\n}"),
   servers("{ os = debian11 }", "{ version = 3.9.7 }"),
+  `${servers("{ os = debian11  versions { zookeeper = 3.9.7 } }")}node t1 at 10.0.1.1\nensemble other on t1 { packaging = tarball }\n`,
   servers("{ os = debian11  versions { zookeeper = 3.4.14 } }"),
   `cluster c { os = debian12  versions { zookeeper = 3.8.0 } }\nnode z1 at 10.0.0.1 { os = debian11 }\nnode z[2..3] at 10.0.0.[2..3]\nensemble main on z*\n`,
   mesos("", 'framework marathon on z*\nframework chronos on z* { zk_path = "/chronos" }\n'),
