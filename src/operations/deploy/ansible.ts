@@ -165,7 +165,7 @@ interface PackedUnit {
   /**
    * `DIGEST` or `DIGEST,SIZE:DIGEST`. The first digest is that of the whole archive, and the second that of its last SIZE bytes:
    * the service's own files, which follow the libraries. If only the second matches the deployed archive, the change needs no
-   * restart (src/runtime/host/rollout/scripts.sh).
+   * restart (src/runtime/host/rollout/scripts.sh). A bundle never restarts, so it has only the first.
    */
   readonly digests: string;
 }
@@ -188,7 +188,8 @@ async function scriptFor(
   const secret = script.secret || files.some(({ content }) => content instanceof Secret);
   const content = Buffer.concat([Buffer.from(`${script.content}exit\n# The archive\n`), archive]);
   const path = `${folder}/${name}.sh`;
-  const ending = archive.length === unitArchive.length ? "" : `,${unitArchive.length}:${sha256(unitArchive)}`;
+  const hasEnding = files.some(isSourced) && tree.services.some((service) => service.name === name);
+  const ending = hasEnding ? `,${unitArchive.length}:${sha256(unitArchive)}` : "";
   const digests = sha256(archive) + ending;
   return { output: { kind: "file", path, mode: secret ? 0o600 : 0o644, content, secret }, digests };
 }

@@ -79,6 +79,20 @@ test("has the values to compare with the host for each service", async () => {
   );
 });
 
+test("has a second digest for a service with a library, but not for a bundle", async () => {
+  const out = join(temporaryFolder(), "out");
+  const files = {
+    "/etc/mesosc/lib/guard.sh": { content: "guard\n", services: ["zookeeper"] },
+    "/etc/mesosc/lib/backup.sh": { content: "backup\n", services: [], bundle: "backup" },
+  };
+  const bundles = [{ name: "backup", settings: {}, onChange: { kind: "nothing" } }] as const;
+  await write(out, nodeTree("m1", files, { services: [service("zookeeper", [])], bundles }));
+  const digest = (unit: string) => createHash("sha256").update(archiveOf(out, unit)).digest("hex");
+  const words = readFileSync(join(out, "m1/.services/gather"), "utf8");
+  expect(words).toMatch(new RegExp(`^zookeeper ${digest("zookeeper")},\\d+:\\w{64} `));
+  expect(words).toContain(` bundle@backup ${digest("bundle@backup")} `);
+});
+
 test("has the lines of all files for --diff, without secrets", async () => {
   const out = join(temporaryFolder(), "out");
   await write(out, node());
