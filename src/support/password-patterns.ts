@@ -7,7 +7,7 @@ const word = String.raw`(?:${password}|(?<!by)(?<!com)(?<!ask)pass|(?<!old)pwd|(
 
 /** The last word of a name whose value describes a password, such as `PASSWORD_FILE`. */
 const attribute =
-  "(?:file|path|dir|directory|location|ur[il]|endpoint|host|port|name|user|username|id|arn|env|var|command|cmd|helper|provider|class|generator|resolver|store|type|format|encoding|algorithm|policy|mode|scope|audience|issuer|header|length|size|ttl|timeout|interval|lifetime|expiry|age|retries|role|backend|source|required|enabled|seconds|ms)s?";
+  "(?:file|path|dir|directory|location|ur[il]|endpoint|host|port|name|user|username|id|arn|env|var|command|cmd|helper|provider|class|generator|resolver|store|type|format|encoding|algorithm|policy|mode|scope|audience|issuer|header|length|size|ttl|timeout|interval|lifetime|expiry|age|retries|role|backend|source|required|enabled|count|limit|rate|threshold|delay|period|duration|version|method|days|hours|minutes|seconds|millis|ms)s?";
 
 /** The end of a name, such as `Password` in `keyStorePassword`, or `SECRET_KEY_BASE`. */
 const name = String.raw`${word}(?![\w.-]{0,60}[._-]${attribute}(?![\w.-]))\d{0,3}(?:[._-][a-z\d]{1,20}){0,3}`;
@@ -61,7 +61,8 @@ export const passwordName = new RegExp(`${name}$`, "i");
 
 const reference = String.raw`\$\$?(?:[({].*|[A-Z_][A-Z\d_]*|[a-z_][a-z\d_]*|\d)|\(secret[^)]*\)|env:\w+|fd:\d|stdin|%s`;
 const path = String.raw`(?:@|file:(?://)?|[\w.-]+:(?=/))?(?:(?:/[a-z][a-z\d._-]*|~|\.\.?|%[a-zA-Z])(?:/[\w.-]+)+|/[a-z]+|[\w./-]+\.(?:json|ya?ml|toml|xml|txt|ini|cfg|conf|env|properties|pem|key|p12|jks|keytab))`;
-const setting = String.raw`\d{0,2}|\d{1,3}(?:ms|[smhd])|(?:sha|SHA|aes|AES)-?\d{1,3}|md5|MD5|[Tt]rue|[Ff]alse|TRUE|FALSE|yes|no|on|off|none|null|unset`;
+/** `changeit` is the published password of the trust store that comes with Java. */
+const setting = String.raw`\d{0,2}|\d{1,3}(?:ms|[smhd])|(?:sha|SHA|aes|AES)-?\d{1,3}|md5|MD5|[Tt]rue|[Ff]alse|TRUE|FALSE|yes|no|on|off|none|null|unset|changeit`;
 /** The start of a list, a map or a function call. */
 const syntax = String.raw`[\[{](?:\s*["\[{].*)?|(?:secret|file|json)\(.*`;
 

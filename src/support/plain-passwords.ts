@@ -35,7 +35,7 @@ export function findPasswords(text: string, name = "", known: readonly string[] 
 }
 
 function passwordAt(start: number, text: string, before: string): Password {
-  // A word can be a keyword or a well-known default such as `changeit`, and `vault:db/main2` refers to a password.
+  // A word can be a keyword or a well-known default such as `admin`, and `vault:db/main2` refers to a password.
   const isArbitrary = /\d/.test(text) && /[a-z]/i.test(text) && !/^[$%<@]|^__|^\w+[:(]|\//.test(text);
   const isCertain = before === "://" || (isArbitrary && explicitStart.test(before));
   return { start, end: start + text.length, text, isCertain };

@@ -15,7 +15,7 @@ export const certainPasswords: readonly string[] = [
 export const suspectedPasswords: readonly string[] = [
   String.raw`  user_kafka="«x\"y»";`,
   "-Djmxremote.pwd=«x» -Dsmtp.userPass=«y»",
-  "-Djavax.net.ssl.trustStorePassword=«changeit»",
+  "-Djavax.net.ssl.trustStorePassword=«admin»",
   "DB_PASSWORD=«vault:db/main2»",
   "SECRET_KEY_BASE=«c0ffee» AWS_SECRET_ACCESS_KEY=«/Kx7/a9»",
   "aws secretsmanager get --secret «backup-2»",
@@ -43,6 +43,8 @@ export const harmlessTexts: readonly string[] = [
   "gh auth login --with-token <x",
   "/bin/register --ask-password --user 1000:1000",
   "password='' passwordPath=password PASSWORD_FILE=pw2 TOKEN_URL=https://sso ASK_PASSWORD=no BYPASS=lan",
+  "PASS_COUNT=300 TOKEN_BUCKET_RATE=5000 TOKEN_REFRESH_MINUTES=120 -Dtoken.limit=1000",
+  "-Djavax.net.ssl.trustStorePassword=changeit",
   'export USER_AGENT="backup 2"',
   'PGPASSWORD=$PASSWORD; curl -u "admin:${PW}" ftp://backup:$PW@vault --token "$(cat /etc/t)"',
   'let password = secret("env:PASSWORD")  http_credentials = "admin:${password}"  credentials = [{',
