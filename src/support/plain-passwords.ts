@@ -19,8 +19,11 @@ export function findPasswords(text: string, name = "", known: readonly string[] 
   if (!hasCue && !cue.test(name) && known.length === 0) return [];
   const found = passwordName.test(name) && !harmless.test(text) ? [passwordAt(0, text, `${name}=`)] : [];
   for (const password of known) {
-    for (let start = text.indexOf(password); start >= 0; start = text.indexOf(password, start + password.length))
-      found.push(passwordAt(start, password, ""));
+    for (let start = text.indexOf(password); start >= 0; start = text.indexOf(password, start + password.length)) {
+      // Even if a password is `admin`, checks and firewall rules need the name in `-Dzookeeper.admin.serverPort=8081`.
+      const isInPropertyName = /(?<!\S)-D[\w.-]*$/.test(text.slice(Math.max(0, start - 200), start));
+      if (!isInPropertyName || isArbitrary(password)) found.push(passwordAt(start, password, ""));
+    }
   }
   // Compiling the forms takes longer than checking a small cluster.
   if (!hasCue) return withoutOverlaps(found, text);
@@ -34,10 +37,13 @@ export function findPasswords(text: string, name = "", known: readonly string[] 
   return withoutOverlaps(found, text);
 }
 
+/** `hunter2`, but not a word, which can be a keyword or a well-known default, or a reference such as `vault:db/main2`. */
+export function isArbitrary(text: string): boolean {
+  return /\d/.test(text) && /[a-z]/i.test(text) && !/^[$%<@]|^__|^\w+[:(]|\//.test(text);
+}
+
 function passwordAt(start: number, text: string, before: string): Password {
-  // A word can be a keyword or a well-known default such as `admin`, and `vault:db/main2` refers to a password.
-  const isArbitrary = /\d/.test(text) && /[a-z]/i.test(text) && !/^[$%<@]|^__|^\w+[:(]|\//.test(text);
-  const isCertain = before === "://" || (isArbitrary && explicitStart.test(before));
+  const isCertain = before === "://" || (isArbitrary(text) && explicitStart.test(before));
   return { start, end: start + text.length, text, isCertain };
 }
 

@@ -128,12 +128,12 @@ test("a recognized password is in no readable output", async () => {
   await fc.assert(property, { ...runs(20), endOnFailure: true });
 });
 
-function small(settings: string): string {
-  return `cluster c { os = debian12 }\nnode z[1..3] at 10.0.0.[1..3]\nensemble main on z* { ${settings} }\n`;
+function small(settings: string, lets = ""): string {
+  return `cluster c { os = debian12 }\n${lets}\nnode z[1..3] at 10.0.0.[1..3]\nensemble main on z* { ${settings} }\n`;
 }
 
-async function compile(settings: string): Promise<{ exitCode: number; messages: string; privateText: string }> {
-  const folder = temporaryFolder({ "c.mesos": small(settings) });
+async function compile(settings: string, lets = ""): Promise<{ exitCode: number; messages: string; privateText: string }> {
+  const folder = temporaryFolder({ "c.mesos": small(settings, lets) });
   const { exitCode, messages } = await mesosc(["compile", "-o", "out"], { folder });
   const files = exitCode === 0 ? filesIn(join(folder, "out/z1")) : [];
   return { exitCode, messages, privateText: files.flatMap(({ text, isPrivate }) => (isPrivate ? text : [])).join("") };
@@ -168,6 +168,16 @@ describe("a command gets its password as it was written", () => {
 test("the other words of a variable with a password are still checked", async () => {
   const { messages } = await compile('environment { JVMFLAGS = "-Ddb.password=hunter2 -XX:+UseConcMarkSweepGc" }');
   expect(messages).toContain("jvm-refused");
+});
+
+async function snapshot(settings: string, lets: string): Promise<string> {
+  const folder = temporaryFolder({ "c.mesos": small(settings, lets) });
+  return (await mesosc(["compile", "--format", "snapshot"], { folder })).results;
+}
+
+test("a password that is a common word doesn't hide the name of a property", async () => {
+  const settings = 'jvm { options = ["-Dzookeeper.admin.serverPort=8099", "-Dlogin=${password}"] }';
+  expect(await snapshot(settings, "let password = admin")).toContain("-Dzookeeper.admin.serverPort=8099 -Dlogin=(secret)");
 });
 
 test("a password that can't be protected is an error, unless it is allowed or only suspected", async () => {
