@@ -6,7 +6,7 @@ import { relocate } from "./checks/inherited/relocate.ts";
 import { knownCodes } from "./codes.generated.ts";
 import type { Code, Diagnostic } from "./diagnostics/code.ts";
 import { sortDiagnostics } from "./diagnostics/sort.ts";
-import { secretInSource, secretMissing, type HardCodedSecret } from "./link/codes.ts";
+import { secretInSource, secretMissing, secretSuspected, type HardCodedSecret } from "./link/codes.ts";
 import type { Linked } from "./link/link.ts";
 import type { CompilerHost } from "./link/values/compiler-host.ts";
 import type { ClusterRecord } from "./record/record.ts";
@@ -62,11 +62,12 @@ export function report(raw: RawDiagnostics, files: readonly FileSyntax[], linked
   };
 }
 
-/** A password that can't become a secret is an error. The linker reports it as a warning, so that a comment can allow it. */
+/** A password that can't become a secret is an error. The linker reports it with a lower severity, so that a comment can allow it. */
 function raisePublicPassword(diagnostic: Diagnostic): Diagnostic {
   const { code, data } = diagnostic;
-  const isPublic = code.code === secretInSource.code && (data as HardCodedSecret).advice === "remove";
-  return isPublic ? { ...diagnostic, code: { ...code, severity: "error" } } : diagnostic;
+  const isPassword = code.code === secretInSource.code || code.code === secretSuspected.code;
+  const isRejected = isPassword && (data as HardCodedSecret).isRejected === true;
+  return isRejected ? { ...diagnostic, code: { ...code, severity: "error" } } : diagnostic;
 }
 
 /** Applies the comments of inherited files, moves the remaining diagnostics to the cluster's own files, and applies their comments. */

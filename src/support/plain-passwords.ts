@@ -6,7 +6,7 @@ export interface Password {
   readonly start: number;
   readonly end: number;
   readonly text: string;
-  /** Otherwise, it is a guess, which is protected, but never a reason to fail a check. */
+  /** Otherwise, it is a guess, which is protected, but gets a notice instead of a warning. */
   readonly isCertain: boolean;
 }
 

@@ -90,7 +90,7 @@ export class Secret extends Hidden {
 
 /** A password that mesosc has recognized in plain text. It is part of the text around it, so a command needs no quoting for it. */
 export class PlainPassword extends Secret {
-  /** Otherwise, it is a guess, which is protected, but never a reason to fail a check. */
+  /** Otherwise, it is a guess, which is protected, but gets a notice instead of a warning. */
   readonly isCertain: boolean;
 
   constructor(text: string, isCertain: boolean) {

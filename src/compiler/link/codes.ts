@@ -751,6 +751,8 @@ agents on a[1..2] {
 export interface HardCodedSecret {
   readonly key: string;
   readonly advice?: "add braces" | "interpolate" | "remove" | "wrap" | undefined;
+  /** The setting is public, and the value is too likely a password to be written there. The report makes this an error. */
+  readonly isRejected?: boolean;
 }
 
 export const secretInSource = declare<HardCodedSecret>({
@@ -775,7 +777,9 @@ export const secretSuspected = declare<HardCodedSecret>({
   severity: "information",
   rank: "security",
   title: "possibly hard-coded secret",
-  why: `The name or the flag before this value suggests a password or a token, but the value could also be harmless. mesosc treats it as a secret, unless the setting is public, as an agent's attribute is. If it is a secret, it is still in your repository. Replace it with \`secret(…)\`, and then change it.`,
+  why: `The name or the flag before this value suggests a password or a token, but the value could also be harmless. mesosc treats it as a secret. If it is one, it is still in your repository. Replace it with \`secret(…)\`, and then change it.
+
+A public setting, such as an agent's attribute, can't contain a secret. There, this is an error if the value has both letters and digits. Any other value stays readable.`,
   bad: `
 masters on m[1..3] { environment { API_TOKEN = "c0ffee42" } }
                                                ^^^^^^^^^^ treated as a secret`,
@@ -783,7 +787,11 @@ masters on m[1..3] { environment { API_TOKEN = "c0ffee42" } }
   context: { environment: { API_TOKEN: "c0ffee42" } },
   message: ({ key }) => `\`${key}\` may contain a hard-coded secret`,
   label: ({ advice }) => (advice === "remove" ? "readable on the hosts" : "treated as a secret"),
-  help: (data) => `if it is a secret, ${adviceOnSecret(data)}`,
+  help(data) {
+    const help = `if it is a secret, ${adviceOnSecret(data)}`;
+    const allow = "otherwise, add `# mesosc: allow secret-suspected`, followed by your reason";
+    return data.isRejected === true ? `${help}; ${allow}` : help;
+  },
 });
 
 function adviceOnSecret({ key, advice }: HardCodedSecret): string {

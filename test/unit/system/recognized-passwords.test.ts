@@ -180,12 +180,19 @@ test("a password that is a common word doesn't hide the name of a property", asy
   expect(await snapshot(settings, "let password = admin")).toContain("-Dzookeeper.admin.serverPort=8099 -Dlogin=(secret)");
 });
 
-test("a password that can't be protected is an error, unless it is allowed or only suspected", async () => {
+test("a password that can't be protected is an error, unless it is allowed or only a word", async () => {
   const outcome = await compile('service { ExecStartPost = ":/bin/login --password hunter2" }');
   expect([outcome.exitCode, outcome.messages]).toEqual([1, expect.stringContaining("error[secret-in-source]")]);
   const allowed = '\n# mesosc: allow secret-in-source a test\nservice { Description = "password=hunter2" }\n';
   expect((await compile(allowed)).exitCode).toBe(0);
-  expect((await compile('service { ExecStartPost = ":/bin/fetch --secret backup-2" }')).exitCode).toBe(0);
+  expect((await compile('service { ExecStartPost = ":/bin/fetch --secret backup" }')).exitCode).toBe(0);
+});
+
+test("a suspected password in a public setting is an error that a comment can allow", async () => {
+  const [settings, lets] = ['service { Description = "ZooKeeper ${token}" }', "let token = c0ffee42"];
+  const outcome = await compile(settings, lets);
+  expect([outcome.exitCode, outcome.messages]).toEqual([1, expect.stringContaining("error[secret-suspected]")]);
+  expect((await compile(`\n# mesosc: allow secret-suspected a test\n${settings}`, lets)).exitCode).toBe(0);
 });
 
 test("a state file of mesosc 0.11 has the same password, and the output doesn't copy it", async () => {

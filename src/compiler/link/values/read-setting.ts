@@ -22,7 +22,7 @@ import type { Interpret } from "./passwords.ts";
 import type { Resolver } from "./resolve.ts";
 import { jsonDatum } from "../../catalog/json-datum.ts";
 import { JsonError } from "../../../support/json.ts";
-import { findPasswords } from "../../../support/plain-passwords.ts";
+import { findPasswords, isArbitrary } from "../../../support/plain-passwords.ts";
 import { mapText } from "../../../support/secret.ts";
 import { splitZkUrl } from "../../catalog/zk-url.ts";
 
@@ -92,7 +92,8 @@ export function reportPasswords(datum: Datum, key: string, report: Report, publi
     let advice: HardCodedSecret["advice"];
     if (isPublic) advice = "remove";
     else if (!isOnlyPassword) advice = "interpolate";
-    report(diagnose(code, span, { key, advice }, { redact: [span] }));
+    const isRejected = isPublic && passwords.some((each) => each.isCertain || isArbitrary(each.text));
+    report(diagnose(code, span, { key, advice, isRejected }, { redact: [span] }));
   }
 }
 
