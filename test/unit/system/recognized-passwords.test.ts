@@ -180,6 +180,13 @@ test("a password that is a common word doesn't hide the name of a property", asy
   expect(await snapshot(settings, "let password = admin")).toContain("-Dzookeeper.admin.serverPort=8099 -Dlogin=(secret)");
 });
 
+test.each(["users { kafka = $a }", 'environment { DB_PASSWORD = "${a}" }'])(
+  "the variable in `%s` is a secret in its other uses",
+  async (use) => {
+    expect(await snapshot(`${use}  jvm { options = ["-Dlogin=\${a}"] }`, "let a = hunter2")).toContain("-Dlogin=(secret)");
+  },
+);
+
 test("a password that can't be protected is an error, unless it is allowed or only a word", async () => {
   const outcome = await compile('service { ExecStartPost = ":/bin/login --password hunter2" }');
   expect([outcome.exitCode, outcome.messages]).toEqual([1, expect.stringContaining("error[secret-in-source]")]);

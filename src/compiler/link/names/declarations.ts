@@ -20,12 +20,15 @@ import type { Targets } from "../../targets/target.ts";
 import { partOf, type Span } from "../../text/source.ts";
 import { duplicateName, nameMalformed } from "../codes.ts";
 import { nameFault } from "./legal-name.ts";
+import { collectPasswordLets } from "./password-lets.ts";
 import { diagnoseUnknownKeyword } from "./unknown-keywords.ts";
 import { diagnoseLooseOverride } from "./loose-overrides.ts";
 
 export interface Declarations {
   readonly cluster: ClusterSyntax | undefined;
   readonly lets: ReadonlyMap<string, LetSyntax>;
+  /** The variables that some setting uses as a password. */
+  readonly passwordLets: ReadonlySet<string>;
   readonly groups: ReadonlyMap<string, GroupSyntax>;
   /** The keys that are valid after `node.` for at least one node. */
   readonly nodeKeys: ReadonlySet<string>;
@@ -45,6 +48,7 @@ export function groupDeclarations(files: readonly FileSyntax[], targets: Targets
   return {
     cluster: kept.find((each) => each.kind === "cluster"),
     lets: indexByName(kept.filter((each) => each.kind === "let")),
+    passwordLets: collectPasswordLets(declarations),
     groups: indexByName(kept.filter((each) => each.kind === "group")),
     nodeKeys: collectNodeKeys(declarations),
     ensembles: kept.filter((each) => each.kind === "ensemble"),

@@ -18,6 +18,7 @@ import type {
 } from "../../syntax/syntax.ts";
 import type { Span } from "../../text/source.ts";
 import { referenceCycle, unknownName } from "../codes.ts";
+import type { Declarations } from "../names/declarations.ts";
 import type { Findings } from "../names/findings.ts";
 import type { MapResolver } from "./block-forms.ts";
 import { reportTwice } from "./blocks.ts";
@@ -45,7 +46,7 @@ export interface Resolver extends MapResolver {
 type ResolvedLets = Map<string, Datum | undefined>;
 
 /** State that is shared by all values in a cluster file. */
-interface Context extends CallContext, Names, Pick<Findings, "note"> {
+interface Context extends CallContext, Names, Pick<Declarations, "passwordLets">, Pick<Findings, "note"> {
   readonly clusterName: string;
   /** Cached variables that don't depend on the node. */
   readonly sharedLets: ResolvedLets;
@@ -64,13 +65,14 @@ interface Scope {
 
 export function createResolver(
   clusterName: string,
-  { lets, nodeKeys }: Names,
+  { lets, passwordLets, nodeKeys }: Declarations,
   host: CompilerHost,
   { report, note }: Findings,
 ): Resolver {
   const context: Context = {
     clusterName,
     lets,
+    passwordLets,
     nodeKeys,
     host,
     report,
@@ -183,7 +185,7 @@ function resolveLet(name: string, span: Span, scope: Scope, context: Context): D
   const resolved = context.dependsOnNode(value) ? scope.nodeLets : context.sharedLets;
   if (!resolved.has(name)) {
     const datum = resolve(value, { ...scope, stack: [...stack, name] }, context);
-    resolved.set(name, datum && withName(datum, name));
+    resolved.set(name, datum && withName(datum, context.passwordLets.has(name) ? "password" : name));
   }
   return resolved.get(name);
 }
