@@ -3,7 +3,8 @@ import { type OptionCondition } from "../../catalog/condition.ts";
 import { isUnknown } from "../../catalog/value.ts";
 import { advise, assignment, together, type Advice } from "../../diagnostics/advice.ts";
 import { type Cluster, type Member, type Role, type Setting } from "../../model/cluster.ts";
-import { isNameSet } from "../../model/option-values.ts";
+import { membersWithJvmOptions } from "../../model/java/jvm-command-line.ts";
+import { isNameSet, javaVariables, jvmVariables } from "../../model/option-values.ts";
 import { conditionAdvice, targetAdvice } from "../member-advice.ts";
 import { eachMember, settingGroups, optionOf } from "../../model/member-settings.ts";
 import { daemonTitle } from "../../model/role-title.ts";
@@ -23,7 +24,7 @@ export default declareRoleCheck({
   // The problem is in how mesosc installs the daemon or writes its files.
   existingFiles: false,
   title: "exposed secret",
-  why: `mesosc writes secrets to files that only the service's user can read. Some daemons then receive them as command-line arguments, because of the package's wrapper script or because they support no other method. A command line is visible in the process list to every user on the host, and to every Mesos task that runs there. This affects all options of Chronos, and most start scripts of Marathon up to 1.5.9. Mesos can read secrets from a file, and mesosc uses this for the ZooKeeper URL since Mesos 0.20.0, and for all other secrets since 0.22.0.
+  why: `mesosc writes secrets to files that only the service's user can read. Some daemons then receive them as command-line arguments, because of the package's wrapper script or because they support no other method. A command line is visible in the process list to every user on the host, and to every Mesos task that runs there. This affects the options of every JVM, all options of Chronos, and most start scripts of Marathon up to 1.5.9. Mesos can read secrets from a file, and mesosc uses this for the ZooKeeper URL since Mesos 0.20.0, and for all other secrets since 0.22.0.
 
 Masters and agents show their options at /flags, including values that were read from a file, such as the registry passwords in \`docker_config\`. Since Mesos 1.0, \`authenticate_http_readonly\` requires authentication for this endpoint.
 
@@ -50,10 +51,30 @@ framework chronos on m[1..2] {
         label: "visible in the process list",
       };
     }
+    for (const member of membersWithJvmOptions(role)) yield* jvmSecrets(member);
     yield* shownSecrets(role);
     for (const leak of role.target.leaks) yield* leakedSecrets(role, leak, cluster);
   },
 });
+
+/** Secrets that become arguments of Java, and are visible for as long as the daemon runs. */
+function* jvmSecrets(member: Member): Generator<Finding> {
+  const finding = (name: string, span: Span, text: Text): Finding => ({
+    span,
+    severity: severityFor(text),
+    message: `${daemonTitle(member)} gets a secret in \`${name}\` on its command line, which every user on the node can read`,
+    label: "visible in the process list",
+    help: "if the daemon has an option for this value, or can read it from a file, use that instead",
+  });
+  const options = member.jvm.get("options");
+  if (options?.secret !== undefined)
+    yield finding("jvm { options }", settingSpan(options, member.role), options.secret);
+  // Java reads its own variables from the environment, whereas a start script turns its variables into arguments.
+  const ofScript = jvmVariables(member).filter((name) => !javaVariables.includes(name));
+  for (const { name, text, keySpan } of member.environment) {
+    if (text instanceof Secret && ofScript.includes(name)) yield finding(name, keySpan, text);
+  }
+}
 
 /** A value that is only suspected to be a password gets a notice, as from `secret-suspected`. */
 function severityFor(text: Text): Finding["severity"] {

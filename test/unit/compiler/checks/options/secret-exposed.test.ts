@@ -76,3 +76,13 @@ test.each([
 ])("the remedy removes the warning: %s", (program) => {
   expect(leaks(program)).toEqual([]);
 });
+
+test.each([
+  ['jvm { options = ["-Dlogin=${web}"] }', 1],
+  ['jvm { options = ["-Ddb.password=hunter2"] }', 1],
+  ['environment { JAVA_OPTS = "-Dlogin=${web}" }', 1],
+  ['environment { JDK_JAVA_OPTIONS = "-Dlogin=${web}"  LOGIN = $web }', 0],
+])("the JVM's command line with `%s`", (settings, count) => {
+  const marathon = `let web = secret("env:WEB")\nframework marathon on m[1..2] { ${settings} }`;
+  expect(exposed("mesos = 1.11.0  marathon = 1.9.109", "", marathon)).toHaveLength(count);
+});
