@@ -132,7 +132,10 @@ function small(settings: string, lets = ""): string {
   return `cluster c { os = debian12 }\n${lets}\nnode z[1..3] at 10.0.0.[1..3]\nensemble main on z* { ${settings} }\n`;
 }
 
-async function compile(settings: string, lets = ""): Promise<{ exitCode: number; messages: string; privateText: string }> {
+async function compile(
+  settings: string,
+  lets = "",
+): Promise<{ exitCode: number; messages: string; privateText: string }> {
   const folder = temporaryFolder({ "c.mesos": small(settings, lets) });
   const { exitCode, messages } = await mesosc(["compile", "-o", "out"], { folder });
   const files = exitCode === 0 ? filesIn(join(folder, "out/z1")) : [];
@@ -177,13 +180,17 @@ async function snapshot(settings: string, lets: string): Promise<string> {
 
 test("a password that is a common word doesn't hide the name of a property", async () => {
   const settings = 'jvm { options = ["-Dzookeeper.admin.serverPort=8099", "-Dlogin=${password}"] }';
-  expect(await snapshot(settings, "let password = admin")).toContain("-Dzookeeper.admin.serverPort=8099 -Dlogin=(secret)");
+  expect(await snapshot(settings, "let password = admin")).toContain(
+    "-Dzookeeper.admin.serverPort=8099 -Dlogin=(secret)",
+  );
 });
 
 test.each(["users { kafka = $a }", 'environment { DB_PASSWORD = "${a}" }'])(
   "the variable in `%s` is a secret in its other uses",
   async (use) => {
-    expect(await snapshot(`${use}  jvm { options = ["-Dlogin=\${a}"] }`, "let a = hunter2")).toContain("-Dlogin=(secret)");
+    expect(await snapshot(`${use}  jvm { options = ["-Dlogin=\${a}"] }`, "let a = hunter2")).toContain(
+      "-Dlogin=(secret)",
+    );
   },
 );
 
