@@ -209,6 +209,12 @@ test("a suspected password in a public setting is an error that a comment can al
   expect((await compile(`\n# mesosc: allow secret-suspected a test\n${settings}`, lets)).exitCode).toBe(0);
 });
 
+test("a value from -D can be allowed where a public setting uses it", async () => {
+  const settings = "\n# mesosc: allow secret-suspected a test\nservice { Description = $token }\n";
+  const folder = temporaryFolder({ "c.mesos": small(settings, "let token = unset") });
+  expect((await mesosc(["check", "-D", "token=tier2"], { folder })).exitCode).toBe(0);
+});
+
 test("a state file of mesosc 0.11 has the same password, and the output doesn't copy it", async () => {
   const settings = 'environment { DB_PASSWORD = "hunter2" }  jvm { options = ["-Ddb.password=hunter2"] }';
   const folder = temporaryFolder({ "c.mesos": small(settings) });

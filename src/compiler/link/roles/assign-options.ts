@@ -215,7 +215,7 @@ export function assignSection(section: EffectiveSection, option: Option, context
       if (data.length < entries.length || isHalfTyped) return "invalid";
       const map: Datum = { kind: "map", entries: data, span };
       const value = protecting(option)(map, report);
-      reportLiteralSecrets(map, option, value, report);
+      reportLiteralSecrets(map, option, value, span, report);
       if (value === undefined) return "invalid";
       return makeSetting(option, value, { kind: "written", span, entries: origins }, tick, {
         keySpan,

@@ -24,6 +24,7 @@ import { jsonDatum } from "../../catalog/json-datum.ts";
 import { JsonError } from "../../../support/json.ts";
 import { findPasswords, isArbitrary } from "../../../support/plain-passwords.ts";
 import { mapText } from "../../../support/secret.ts";
+import { isWithin, type Span } from "../../text/source.ts";
 import { splitZkUrl } from "../../catalog/zk-url.ts";
 
 /** Returns undefined if an error was reported. `tick` is required for options that are measured in ticks. */
@@ -39,7 +40,7 @@ export function readSetting(
   if (datum === undefined) return undefined;
   const problems: Diagnostic[] = [];
   const value = interpret(datum, (problem) => void problems.push(problem));
-  reportLiteralSecrets(datum, option, value, report);
+  reportLiteralSecrets(datum, option, value, entry.value.span, report);
   for (const problem of problems) withUseSite(entry, report)(problem);
   if (value === undefined) return undefined;
   const spans = { keySpan: entry.keySpan, valueSpan: entry.value.span };
@@ -57,8 +58,14 @@ function recognizeReference(text: string): HardCodedSecret["advice"] {
   return /:\$[A-Z][A-Z_\d]+(?:$|@)/.test(text) ? "add braces" : undefined;
 }
 
-/** `value` was read from `datum`, and is undefined if that is invalid. */
-export function reportLiteralSecrets(datum: Datum, option: Option, value: Value | undefined, report: Report): void {
+/** `value` was read from `datum`, and is undefined if that is invalid. `use` is the value as the setting has it, such as `$name`. */
+export function reportLiteralSecrets(
+  datum: Datum,
+  option: Option,
+  value: Value | undefined,
+  use: Span,
+  report: Report,
+): void {
   const key = option.name;
   const whole = literalSecrets(datum, option);
   for (const each of whole) {
@@ -66,18 +73,30 @@ export function reportLiteralSecrets(datum: Datum, option: Option, value: Value 
     report(diagnose(secretInSource, each.span, { key, advice }, { redact: [each.span] }));
   }
   if (whole.length > 0) return;
-  reportPasswords(datum, key, report, () => {
-    if (value === undefined || option.facts.sensitive === true) return "";
-    const printed = printValue(value, option);
-    return typeof printed === "string" ? printed : "";
-  });
+  reportPasswords(
+    datum,
+    key,
+    report,
+    () => {
+      if (value === undefined || option.facts.sensitive === true) return "";
+      const printed = printValue(value, option);
+      return typeof printed === "string" ? printed : "";
+    },
+    use,
+  );
 }
 
 /**
  * Reports the passwords in the strings of a value. Only the certain ones are warnings.
  * `publicText` returns the setting's final text, unless that is a secret.
  */
-export function reportPasswords(datum: Datum, key: string, report: Report, publicText = (): string => ""): void {
+export function reportPasswords(
+  datum: Datum,
+  key: string,
+  report: Report,
+  publicText = (): string => "",
+  use = datum.span,
+): void {
   for (const { name, string } of namedStrings(datum, key)) {
     const { text, span } = string;
     const passwords = findPasswords(text, name, string.passwords);
@@ -93,7 +112,9 @@ export function reportPasswords(datum: Datum, key: string, report: Report, publi
     if (isPublic) advice = "remove";
     else if (!isOnlyPassword) advice = "interpolate";
     const isRejected = isPublic && passwords.some((each) => each.isCertain || isArbitrary(each.text));
-    report(diagnose(code, span, { key, advice, isRejected }, { redact: [span] }));
+    // The mistake is then the use of a variable, not its definition, which takes no `allow` comment if it is a `-D` flag.
+    const location = isRejected && !isWithin(span, use) ? use : span;
+    report(diagnose(code, location, { key, advice, isRejected }, { redact: [span] }));
   }
 }
 
@@ -129,12 +150,13 @@ export function makeSetting(
 
 /** An error in a variable's value points at the `let`. This adds the setting that uses it as a related location. */
 function withUseSite(entry: Entry, report: Report): Report {
-  const { source, start, end } = entry.value.span;
   return (diagnostic) => {
-    const { span } = diagnostic;
-    const isInside = span.source === source && span.start >= start && span.end <= end;
     const use = { span: entry.keySpan, message: `used for \`${entry.key}\` here` };
-    report(isInside ? diagnostic : { ...diagnostic, related: [...diagnostic.related, use] });
+    report(
+      isWithin(diagnostic.span, entry.value.span)
+        ? diagnostic
+        : { ...diagnostic, related: [...diagnostic.related, use] },
+    );
   };
 }
 
