@@ -37,7 +37,7 @@ ensemble main on z[1..3] { packaging = tarball  user = zookeeper }
   complete: true,
   *run(cluster) {
     for (const use of versionsInUse(cluster, isUnpinned)) {
-      const { member, layout, name, title, span } = use;
+      const { member, name, title, span } = use;
       const { release, role, node } = member;
       const ofProgram = membersOf(cluster.roles.filter(({ target }) => target.program === role.target.program));
       const current = adviseCurrent(cluster, use, ofProgram);
@@ -55,7 +55,7 @@ ensemble main on z[1..3] { packaging = tarball  user = zookeeper }
           ),
           fix,
         };
-      } else if (layout.ofPlatform === true) {
+      } else if (isDeterminedByPackage(use)) {
         yield {
           span,
           message: unsafePackage,
@@ -86,9 +86,15 @@ ensemble main on z[1..3] { packaging = tarball  user = zookeeper }
   },
 });
 
-function isUnpinned({ member: { versionOrigin, version, role }, layout }: VersionInUse): boolean {
+function isUnpinned(use: VersionInUse): boolean {
+  const { versionOrigin, version, role } = use.member;
   if (versionOrigin.kind !== "default") return false;
-  return layout.ofPlatform === true ? mustBeNamed(role.target, version) : role.target.requiresVersion;
+  return isDeterminedByPackage(use) ? mustBeNamed(role.target, version) : role.target.requiresVersion;
+}
+
+/** False if the platform doesn't list its package's version. Debian 7's ZooKeeper is older than any that mesosc supports. */
+function isDeterminedByPackage({ member: { node, role }, layout }: VersionInUse): boolean {
+  return layout.ofPlatform === true && node.platform.packages?.[role.target.program] !== undefined;
 }
 
 /** The version for a new cluster: the newest that the hosts can run. For a framework, the newest that is packaged for them. */
