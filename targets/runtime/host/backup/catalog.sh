@@ -2,10 +2,12 @@
 #: environment MESOSC_BACKUP_KEEP MESOSC_BACKUP_NODES
 #: reads archive cluster ensemble every keep node prefix properties records schedule_file service stopped to
 #: sets archive file properties step_backups
-#: internal disagreeing newest_first others
+#: internal disagreeing last_verified newest_first others starts
 
 # How many backups from before each kind of risky step are kept. Five cover an upgrade through every version from 3.4 to 3.9.
 step_backups=5
+# For how many of the latest disagreements two archives are kept, besides those of the first one.
+latest_disagreements=4
 earlier_mismatch="load_problem=(a digest shows that transactions are missing|the data loads, but differs from the leader's digest)"
 
 # Calls $1 for each archive, oldest first, with `file` and `properties` set. `properties` is empty if they can't be read.
@@ -68,20 +70,23 @@ choose_if_wanted() {
 # better one. Manual and unreadable archives are never deleted, nor are those of another history (history.sh), or those of an
 # unfinished rollout, which MESOSC_BACKUP_KEEP lists.
 #
-# When a server begins to disagree with its leader, its last verified archive and its first one that disagrees are kept for good.
+# When a server begins to disagree with its leader, its last verified archive and its first one that disagrees are kept too.
 # Later archives can be verified although they lack writes, because the server may have copied the wrong data or become the leader.
+# Verdicts can alternate without end, so that applies only to the first disagreement and to the latest ones.
 #
 # A server may have stopped because its data is corrupt, so its scheduled backup only replaces others that were taken while stopped.
 prune() {
   local kind=$1 limit entry file newest_first=() surplus=() only_stopped="" verified=0 usable=0 all=0 others=0 rank
-  local disagreeing=""
+  local disagreeing="" last_verified="" starts=() protected
   case $kind in
     manual) return ;;
     scheduled) if [ -n "$stopped" ]; then limit=1 only_stopped=yes; else limit=$keep; fi ;;
     *) limit=$step_backups ;;
   esac
   each_archive add_if_prunable
+  protected=$(printf '%s\n' "${starts[@]:0:latest_disagreements}" "${starts[@]: -1}")
   for entry in ${2:+"$2 $archive"} "${newest_first[@]}"; do
+    [[ $'\n'$protected$'\n' != *$'\n'"${entry#* }"$'\n'* ]] || continue
     case $entry in
       yes\ *) rank=$((all++, usable++, ++verified)) ;;
       no\ *) rank=$((++all)) ;;
@@ -96,25 +101,18 @@ prune() {
   [[ $others == 0 || -z ${2-} ]] || echo "Archives from before a restore or an empty start are never pruned; this node has $others in $to."
 }
 
+# Each element of `starts`, newest first, has the two archives around the start of a disagreement, on two lines.
 add_if_prunable() {
   [[ $'\n'${MESOSC_BACKUP_KEEP-}$'\n' != *$'\n'"$file"$'\n'* ]] || return 0
   [ -z "$only_stopped" ] || has_property stopped true || return 0
   [ "$file" != "${archive-}" ] && has_property reason "$kind" || return 0
   shares_history || { others=$((others + 1)) && return; }
-  if has_property loadable disagrees && [ -z "$disagreeing" ]; then
-    disagreeing=yes
-    keep_last_verified
-  else
-    if has_property loadable yes; then disagreeing=""; fi
-    newest_first=("$(property loadable) $file" "${newest_first[@]}")
+  newest_first=("$(property loadable) $file" "${newest_first[@]}")
+  if has_property loadable yes; then
+    disagreeing="" last_verified=$file
+  elif has_property loadable disagrees && [ -z "$disagreeing" ]; then
+    disagreeing=yes starts=("$last_verified"$'\n'"$file" "${starts[@]}")
   fi
-}
-
-keep_last_verified() {
-  local index
-  for index in "${!newest_first[@]}"; do
-    if [[ ${newest_first[index]} == yes\ * ]]; then unset 'newest_first[index]' && return; fi
-  done
 }
 
 # Prints blocks of key=value lines, with an empty line between them: the schedule and its last run, and then each archive.

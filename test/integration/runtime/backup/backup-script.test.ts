@@ -284,6 +284,16 @@ describe.skipIf(lacks("root", "util-linux"))("the backup script", () => {
     expect(filesIn(to)).toEqual([name(11), name(12), verified]);
   });
 
+  test("keeps a limited number of archives if the verdicts alternate", async () => {
+    const { backup, to, addArchive, judge } = await host({ files: simple, server: { zxid: 5n }, settings: "keep = 1" });
+    const name = (day: number): string => `prod-main-zk1-202001${day}T000000Z.tar`;
+    for (let day = 10; day < 24; day++)
+      addArchive(name(day), `node=zk1\nreason=scheduled\nloadable=${day % 2 === 0 ? "yes" : "disagrees"}`);
+    judge("yes");
+    const verified = basename(archiveOf(await backup("run")));
+    expect(filesIn(to)).toEqual([...[10, 11, 16, 17, 18, 19, 20, 21, 22, 23].map(name), verified]);
+  });
+
   test("saves corrupt data only on request, and reports it until the data is replaced", async () => {
     const { backup, to, data, judge } = await host({ files: simple, server: { zxid: 5n }, settings: "keep = 1" });
     const good = archiveOf(await backup("run"));
