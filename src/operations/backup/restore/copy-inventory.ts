@@ -191,6 +191,10 @@ export function adviceFor(copyInventory: CopyInventory, service: string): readon
   const uncompared = comparison.compared
     .filter((copy) => copy !== recommended && haveSameData(copy, recommended) === undefined)
     .map(ownerOf);
+  const complete =
+    uncompared.length === 0
+      ? "It has every acknowledged write."
+      : "Unless a server has diverged, it has every acknowledged write.";
   return [
     `Recommended: ${operandOf(recommended)}, the newest intact copy.`,
     ...(check?.verdict === "unknown" ? [`Whether ZooKeeper can load it is unknown: ${check.reason}.`] : []),
@@ -199,7 +203,7 @@ export function adviceFor(copyInventory: CopyInventory, service: string): readon
       : []),
     // Every quorum includes an intact server. That is certain only if the state file confirms who the voters are.
     !areQuorum(damaged, voters) && voters.every(({ serverHost }) => serverHost.isInStateFile)
-      ? "It has every acknowledged write."
+      ? complete
       : `It ends at ${describeTime(recommended)}. Any later write that only ${formatList(others) || "other servers"} had is lost.`,
     ...(areQuorum(intact, voters)
       ? [

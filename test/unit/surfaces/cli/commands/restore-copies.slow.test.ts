@@ -11,7 +11,7 @@ for word; do case $word in 127.9.9.*) host=\${word##*.} ;; esac; done
 [ -e "list$host" ] || { echo "ssh: connect to host: No route to host" >&2; exit 255; }
 sed -E "
   s/^list_copies$/cat list$host; [ ! -e next$host ] || mv next$host list$host/
-  s/^check_(directories|archive) .*/echo verdict=yes/
+  s/^check_(directories|archive) .*/echo verdict=yes; [ ! -e fingerprints ] || cat fingerprints/
   s/^pack_directories (.*)/echo \\1 >packed; cat a.tar/" | bash -s
 `;
 
@@ -88,7 +88,12 @@ test.each([
   [
     "a second survivor",
     { list2: survivor, list3: blank, "out.deployed": state(1, 2, 3) },
-    "has every acknowledged write",
+    "Unless a server has diverged, it has every acknowledged write",
+  ],
+  [
+    "a second survivor with the same fingerprint",
+    { list2: survivor, list3: blank, "out.deployed": state(1, 2, 3), fingerprints: "fingerprint=0x100000063:7a\n" },
+    "It has every acknowledged write",
   ],
   [
     "that the voters may have been others",
