@@ -2,7 +2,7 @@
 //
 // A new leader gives up unless a quorum has its data within the leader's own limit, and the next leader then begins anew. A
 // follower's limit only applies to each read. The planned settings therefore decide: during a rollout, every server has either
-// its old `forceSnapshotSync` and `initLimit`, or both new ones. So a rollout that raises the limit is never refused.
+// its old `forceSnapshotSync` and `initLimit`, or both new ones. So one rollout can raise the limit and turn snapshots on.
 import { settingOf, type Member } from "../../compiler/model/cluster.ts";
 import { effectiveText } from "../../compiler/model/member-settings.ts";
 import { listenAddress, withoutBrackets } from "../../compiler/model/network/listen-addresses.ts";
