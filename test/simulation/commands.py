@@ -565,6 +565,9 @@ class Shell:
         process = service.process
         if service.name != self.world.ensemble.name or not (service.data and process.leader and process.leader.data):
             return
+        if self.world.ensemble.is_idle:
+            self.report_fact(service, f"mismatches {process.mismatches}")
+            return
         growth = 2 * (service.data.is_diverged != process.leader.data.is_diverged)
         process.mismatches += growth
         self.report_fact(service, f"mismatches {process.mismatches}")

@@ -51,6 +51,10 @@ const cases: Readonly<Record<string, readonly [events: readonly object[], expect
     passes,
   ],
   "old counts require no consent": [[deployed, { ...leader, ...resync("z1") }, changed], passes],
+  "old counts don't fail a run if no write can be compared": [
+    [deployed, { ...leader, ...resync("z1") }, { isIdle: true }],
+    { ...passes, output: expect.stringMatching(/^(?!.*different data).*Not checked: .*predate this run/s) as unknown },
+  ],
   "no culprit is named without a third server": [
     [deployed, { ...changed, ...follower, stopped: ["z3"] }],
     refused("to find the server with the wrong data"),

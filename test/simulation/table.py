@@ -96,6 +96,7 @@ class Case:
             world.masters.copy_log(*map(world.host, event["copiedLog"]))
         world.clock.sleep(event.get("after", 0))
         world.ensemble.sync_seconds = event.get("syncSeconds", 0)
+        world.ensemble.is_idle = event.get("isIdle", False)
         world.masters.stalls = event.get("stalls", 0)
 
     def play(self, event: dict[str, Any]) -> dict[str, object]:

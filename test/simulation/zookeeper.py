@@ -160,6 +160,8 @@ class Ensemble(Quorum):
     name = "zookeeper"
     sync_seconds = 0
     """How much longer an election or a server's return takes, because of the size of the data."""
+    is_idle = False
+    """Whether a probe compares no digests, as with `localSessionsEnabled` while no client writes."""
 
     def view(self, members: list[Service]) -> View:
         return _view(tuple((each.host.index, server_of(each.process.files)) for each in members))

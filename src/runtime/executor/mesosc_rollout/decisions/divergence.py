@@ -56,10 +56,12 @@ class Divergence:
     @property
     def suspects(self) -> tuple[str, ...]:
         """The servers that don't count as healthy."""
-        return self.culprits or self.counting
+        return self.culprits or self.differing
 
     @property
     def brief(self) -> str:
+        if not self.differing:
+            return f"{listed(self.counting)} counted digest mismatches"
         if not self.culprits:
             return "the servers have different data"
         return f"{listed(self.culprits)} {'have' if self.culprits[1:] else 'has'} diverged"

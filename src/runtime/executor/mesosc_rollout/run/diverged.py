@@ -53,10 +53,17 @@ def require_agreement(run: Run, latest: ProbeResults) -> None:
     }
     for group in _selected_ensembles(run):
         probe_results = {host: latest[host, group.service] for host in group.members if (host, group.service) in latest}
-        if divergence := divergence_of(run.cluster, group, probe_results):
+        divergence = divergence_of(run.cluster, group, probe_results)
+        if divergence and _is_recent(run, group, divergence):
             raise RolloutError(
                 f"{divergence.problem(group.service)} An election can spread the wrong data.",
                 next_step=divergence.remedy(group.service),
+            )
+        if divergence:
+            run.warnings.put(
+                f"Not checked: whether {group.service} on {listed(divergence.counting)} has the same data as the other servers. "
+                "The digest mismatches predate this run, and no write could be compared. See `mesosc explain data-diverged`.",
+                f"earlier mismatches {group.name}",
             )
         if group.name in changed and (hosts := uncompared_hosts(run.cluster, group, probe_results)):
             run.warnings.put(
@@ -64,6 +71,12 @@ def require_agreement(run: Run, latest: ProbeResults) -> None:
                 "digests from ZooKeeper 3.6 or later, the commands `srvr` and `mntr`, and a write since the last election.",
                 f"uncompared {group.name}",
             )
+
+
+def _is_recent(run: Run, group: Group, divergence: Divergence) -> bool:
+    """Whether the run has seen a mismatch arise. A count lasts until its server restarts, so an older one may be from a repaired leader."""
+    at_start = [run.cluster.facts_of(host).probe_results.get(group.service) for host in divergence.counting]
+    return bool(divergence.differing) or not all(probe and probe.mismatches for probe in at_start)
 
 
 def _selected_ensembles(run: Run) -> list[Group]:
