@@ -41,7 +41,9 @@ class NextBestArchive(unittest.TestCase):
         self.assertIn("/29.tar", str(advice(a={29: "unknown", 30: "unknown"})))
 
     def test_is_not_named_if_archives_disagree(self) -> None:
-        self.assertRegex(str(advice(a={30: "unknown"}, b={29: "yes"}, c={29: "disagrees"})), "disagree.*mesosc restore$")
+        self.assertRegex(
+            str(advice(a={30: "unknown"}, b={29: "yes"}, c={29: "disagrees"})), "disagree.*mesosc restore$"
+        )
 
     def test_may_not_exist(self) -> None:
         self.assertIn("no other archive", str(advice(a={30: "unknown"}, b={})))
