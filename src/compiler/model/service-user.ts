@@ -42,9 +42,7 @@ function foreignPathsOf(member: Member, entries: readonly string[]): readonly st
     if (name === "PATH" || name === "JAVA_HOME") locations.push(publicStart(text));
     else options.push(text);
   }
-  // Software is installed for all users, and the JVM may write its logs and dumps to the service's directories.
-  const open = ["/usr", "/dev", "/tmp", `/var/log/${layoutOf(member)?.service.name}`, ...own];
-  const isOpen = (path: string): boolean => path.endsWith(".jar") || open.some((each) => isWithin(path, each));
+  const writable = [`/var/log/${layoutOf(member)?.service.name}`, ...own];
   const isInHome = (path: string): boolean => isWithin(path, "/root") || isWithin(path, "/home");
   return [
     ...files.flatMap(({ text }) => pathsIn(text)),
@@ -53,8 +51,16 @@ function foreignPathsOf(member: Member, entries: readonly string[]): readonly st
     ...options
       .flatMap(wordsIn)
       .flatMap((word) => pathsIn(publicStart(word)))
-      .filter((path) => isInHome(path) || !isOpen(path)),
+      .filter((path) => isInHome(path) || !isOpen(normalizePath(path), writable)),
   ];
+}
+
+/** `writable` has the service's directories. Java doesn't start if it can't open a GC log that root left anywhere else. */
+function isOpen(path: string, writable: readonly string[]): boolean {
+  // Software is installed for all users.
+  if (path.endsWith(".jar") || /^\/(?:dev|usr\/(?:bin|lib|lib64|share))(?:\/|$)/.test(path)) return true;
+  // The guard takes over the logs directly in these directories, but no subdirectory and no other file.
+  return path === "/tmp" || writable.includes(path.replace(/\/[^/]*\.(?:log|hprof)$/, ""));
 }
 
 /** The absolute paths in `-Xlog:gc:file=/logs/gc.log:time` or `file:///etc/zk.xml`, but not those of `https://host/path`. */

@@ -18,6 +18,7 @@ test.each([
   "packaging = kafka  version = 3.8.4",
   `${tarball}  dataDir = "/data/zk"  prefix = "/srv/zk"  jvm { home = "/opt/jdk-17" }`,
   `${tarball}  jvm { options = ["-Xlog:gc:file=/var/log/zookeeper/gc.log:time", "-javaagent:/opt/agent.jar"] }`,
+  `${tarball}  jvm { options = ["-Djava.io.tmpdir=/tmp", "-XX:HeapDumpPath=/var/lib/zookeeper/", "-Djava.library.path=/usr/lib"] }`,
   `${tarball}  environment { REGISTRY = "https://example.com/zk" }`,
   'ssl.keyStore.location = "/etc/keys/zk.jks"',
 ])("the default user is unprivileged with %s", (settings) => {
@@ -31,6 +32,10 @@ test.each([
   `${tarball}  dataDir = "/home/ops/zk"`,
   `${tarball}  jvm { home = "/root/jdk-17" }`,
   `${tarball}  jvm { options = ["-Xloggc:/var/log/gc.log"] }`,
+  `${tarball}  jvm { options = ["-Xloggc:/usr/local/zookeeper/logs/gc.log"] }`,
+  `${tarball}  jvm { options = ["-Xloggc:/var/log/zookeeper/gc/gc.log"] }`,
+  `${tarball}  jvm { options = ["-Xloggc:/tmp/gc.log"] }`,
+  `${tarball}  jvm { options = ["-Dcom.sun.management.jmxremote.password.file=/var/lib/zookeeper/jmx"] }`,
   `${tarball}  environment { JVMFLAGS = "-Da=b -Dcom.sun.management.jmxremote.password.file=/etc/jmx" }`,
 ])("there is no default with %s", (settings) => {
   expect(outcomeOf(settings)).toEqual(["root", "user-required"]);
