@@ -8,6 +8,7 @@ import { firstUnprivilegedPort, portsOf } from "./network/ports.ts";
 import { jvmArguments, statedUser } from "./service-settings.ts";
 import { isWritten } from "./spans.ts";
 import { isWithin, normalizePath } from "./state-directories.ts";
+import { directivesOf, hasUnit } from "./unit-directives.ts";
 
 /** Root is only assumed for a service with a special need, until its cluster file states a user. */
 export function serviceUser(member: Member, layout: LayoutFacts): string {
@@ -26,6 +27,11 @@ export function specialNeedOf(member: Member): string | undefined {
   if (layout.launch !== undefined) return "has a custom installation, which may be accessible only to root";
   const port = portsOf(member).find((each) => each.port < firstUnprivilegedPort);
   if (port !== undefined) return `listens on port ${port.port}, which requires privileges`;
+  // A command with the prefix `+` or `!` keeps its privileges.
+  const command = directivesOf(member).find(
+    ({ option, text }) => option.name.startsWith("Exec") && text.split("\n").some((line) => !/^[-@:]*[+!]/.test(line)),
+  );
+  if (command !== undefined && hasUnit(member)) return `has \`${command.option.name}\`, whose command may require root`;
   const path = foreignPathsOf(member, layout.service.directories ?? [])[0];
   return path && `uses ${path}, which may be accessible only to root`;
 }

@@ -14,7 +14,7 @@ export default declareEnsembleCheck({
   title: "no safe default for the user",
   why: `Without a package, ZooKeeper runs as the user \`zookeeper\`. Its service creates that user, and makes it the owner of the data, the logs and the generated files with secrets.
 
-The service changes nothing else, so there is no default if the server needs more: a custom installation, a keystore or another file that mesosc doesn't deploy, a path in a home directory, or a port below 1024. A server that has run as root could fail to start.
+The service changes nothing else, so there is no default if the server needs more: a custom installation, a keystore or another file that mesosc doesn't deploy, a path in a home directory, a port below 1024, or a command such as \`ExecStartPre\`, which runs as the service's user. A server that has run as root could fail to start.
 
 Set \`user = zookeeper\` if that user has the access that the server needs; \`mesosc preflight\` tests the files. Otherwise, set \`user = root\`, as the quick fix does. Commands that deploy nothing, such as \`status\`, assume root in spite of this error.`,
   bad: `

@@ -19,6 +19,7 @@ test.each([
   `${tarball}  dataDir = "/data/zk"  prefix = "/srv/zk"  jvm { home = "/opt/jdk-17" }`,
   `${tarball}  jvm { options = ["-Xlog:gc:file=/var/log/zookeeper/gc.log:time", "-javaagent:/opt/agent.jar"] }`,
   `${tarball}  jvm { options = ["-Djava.io.tmpdir=/tmp", "-XX:HeapDumpPath=/var/lib/zookeeper/", "-Djava.library.path=/usr/lib"] }`,
+  `${tarball}  service { ExecStartPre = "+/usr/local/bin/unlock-disk" }`,
   `${tarball}  environment { REGISTRY = "https://example.com/zk" }`,
   'ssl.keyStore.location = "/etc/keys/zk.jks"',
 ])("the default user is unprivileged with %s", (settings) => {
@@ -28,6 +29,7 @@ test.each([
 test.each([
   'packaging = custom  version = 3.9.7  jvm { classpath = ["/opt/zk/lib/*"] }',
   `${tarball}  clientPort = 181`,
+  `${tarball}  service { ExecStartPre = "/usr/local/bin/unlock-disk" }`,
   `${tarball}  ssl.keyStore.location = "/etc/keys/zk.jks"`,
   `${tarball}  dataDir = "/home/ops/zk"`,
   `${tarball}  jvm { home = "/root/jdk-17" }`,
