@@ -121,20 +121,28 @@ function createFileViews({ option, files: dataPatterns }: StateDirectory, index:
 }
 
 /** The calls that hand the service's files to its user. Root needs none, and an image hands the data to its own user. */
-function createTakeoverViews(service: Service, { installation, drafts, quoter }: Context): View[] {
+function createTakeoverViews(service: Service, context: Context): View[] {
+  const { installation, drafts, quoter } = context;
   if (service.user === "root" || installation.layout.isImage === true) return [];
   const calls = (action: string, paths: readonly string[]): View[] =>
-    [...new Set(paths)].map((path) => ({ action, path: quoter.quote({ text: path }) }));
+    [...new Set(paths)].map((path) => ({ action, path: quoter.quote({ text: path }), patterns: "" }));
+  const data = context.directories
+    .filter(({ files }) => files.length > 0)
+    .map(({ base, below, files }) => ({
+      action: "take_over data",
+      path: quoter.quote({ text: base + below }),
+      patterns: quoter.quote({ text: files.join(" ") }),
+    }));
   const directories = service.directories.map(normalizePath);
   const logs = calls("take_over logs", directories);
-  if (service.createsUser !== true) return logs;
+  if (service.createsUser !== true) return [...data, ...logs];
   const secrets = drafts.filter(({ secretOwner }) => secretOwner === service.user).map(({ path }) => path);
   // The init system gives each directory to the user only after the guard has run.
   const outermost = directories.filter((path) => !directories.some((other) => path.startsWith(`${other}/`)));
   const parents = outermost.map((path) => path.replace(/\/[^/]*$/, ""));
   const prefix = installation.layout.prefix === undefined ? "" : (prefixOf(installation) ?? "");
   const entered = [...parents, prefix].filter((path) => path !== "");
-  return [...logs, ...calls("take_over secret", secrets), ...calls("require_access", entered)];
+  return [...data, ...logs, ...calls("take_over secret", secrets), ...calls("require_access", entered)];
 }
 
 function formatVariable(index: number): string {

@@ -119,6 +119,17 @@ describe.skipIf(!isPossible).each(["dash", "bash"])("under %s", (shell) => {
       expect(await onFormerHost(commands)).toEqual(["started", "started", owner]);
     });
 
+    test("doesn't take over another directory that has been given the name of the data", async () => {
+      const commands = `start; mv version-2 old; mv /srv/other version-2; start; owners version-2 version-2/file`;
+      expect(await onFormerHost(commands)).toEqual(["started", "started", "root root"]);
+    });
+
+    test("doesn't take over a directory that only zoo.cfg names", async () => {
+      const commands = `mkdir /srv/other/version-2; write /srv/other; configure dataDir /srv/other; start
+        owners /srv/other/version-2/log.1`;
+      expect(await onFormerHost(commands)).toEqual(["started", "root"]);
+    });
+
     test("names a directory above the data that is closed to the user", async () => {
       expect(await onFormerHost("chmod 700 . /srv/zk; start; chmod 711 /srv/zk; start")).toEqual([
         "zookeeper: the user zookeeper can't enter /srv/zk.",

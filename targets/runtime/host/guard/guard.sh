@@ -174,7 +174,6 @@ require_prepared() {
   require_user
   [ -n "$is_recorded" ] || problem=$(prepare "$1" 2>&1) ||
     refuse "can't create its data directory $1: $problem" "Correct that, then run: $start_command"
-  [ -z "${takes_over-}" ] || take_over data "$1"
 }
 
 require_user() {
@@ -182,10 +181,11 @@ require_user() {
     refuse "can't create the user $user: $problem" "Create that user, or set \`user\` in the cluster file, then run: $start_command"
 }
 
-# take_over data|logs|secret PATH. No record is kept of a takeover, so the next start completes an interrupted one.
+# take_over data|logs|secret PATH [PATTERNS]. No record is kept of a takeover, so the next start completes an interrupted one.
+# The paths come from the cluster file, and never from zoo.cfg, which the user may own.
 take_over() {
   if [ ! -e "$2" ] || is_redirected "$2"; then return; fi
-  problem=$("take_$1" "$2" 2>&1) ||
+  problem=$("take_$1" "$2" "${3-}" 2>&1) ||
     refuse "can't make $user the owner of its files in $2: $problem" "Correct that, then run: $start_command"
 }
 
@@ -199,9 +199,15 @@ is_redirected() {
   return 1
 }
 
+# The user owns the parent, and could give any directory in it this name. So a directory with files must have data ($2).
+# shellcheck disable=SC2010 # no name is used
 take_data() {
   cd -P -- "$1" || return
-  if [ "$(stat -c %u .)" = "$(id -u -- "$user")" ]; then take_listed '*'; else chown -hR -- "$user:$(id -g -- "$user")" .; fi
+  if [ "$(stat -c %u .)" = "$(id -u -- "$user")" ]; then
+    take_listed '*'
+  elif any_file . "$2" true || ! ls -A | grep -qvx -e "$stamp" -e lost+found; then
+    chown -hR -- "$user:$(id -g -- "$user")" .
+  fi
 }
 
 # The directory can also have the files of other software, and generated ones. A leftover .tmp file would prevent a rewrite.
