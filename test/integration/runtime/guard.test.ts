@@ -111,12 +111,12 @@ describe.skipIf(!isPossible).each(["dash", "bash"])("under %s", (shell) => {
     });
 
     test.each([
-      ["root", "zookeeper"],
-      ["nobody", "root"],
-    ])("behind a link that %s owns, the data belongs to %s", async (maker, owner) => {
-      const commands = `start; rm -r version-2; ln -s /srv/other version-2; chown -h ${maker} version-2; start
+      ["root", "zookeeper", "started"],
+      ["nobody", "root", "zookeeper: the user zookeeper can't write to /srv/zk/data/version-2."],
+    ])("behind a link that %s owns, the data belongs to %s", async (maker, owner, outcome) => {
+      const commands = `start; cp version-2/* /srv/other; rm -r version-2; ln -s /srv/other version-2; chown -h ${maker} version-2; start
         owners /srv/other/file`;
-      expect(await onFormerHost(commands)).toEqual(["started", "started", owner]);
+      expect(await onFormerHost(commands)).toEqual(["started", outcome, owner]);
     });
 
     test("doesn't take over another directory that has been given the name of the data", async () => {

@@ -184,12 +184,19 @@ require_user() {
 # take_over data|logs|secret PATH [PATTERNS]. No record is kept of a takeover, so the next start completes an interrupted one.
 # The paths come from the cluster file, and never from zoo.cfg, which the user may own.
 take_over() {
-  if [ ! -e "$2" ] || is_redirected "$2"; then return; fi
+  [ -e "$2" ] || return 0
+  if is_redirected "$2"; then
+    [ "$1" != data ] || ! is_denied -w "$2" || refuse "the user $user can't write to $2." \
+      "The path leads through the symbolic link $path, which root doesn't own, so the owner of the data wasn't changed." \
+      "Check the link's target, make $user the owner of the data, then run: $start_command"
+    return 0
+  fi
   problem=$("take_$1" "$2" "${3-}" 2>&1) ||
     refuse "can't make $user the owner of its files in $2: $problem" "Correct that, then run: $start_command"
 }
 
-# Succeeds if the path $1 leads through a link that root didn't make. The user could point such a link at any file.
+# Succeeds if the path $1 leads through a link that root didn't make, and sets `path` to that link. The user could point such a link at
+# any file.
 is_redirected() {
   path=$1
   while [ -n "$path" ]; do
@@ -235,12 +242,16 @@ take_listed() {
 
 # Opening a directory that isn't the service's own could expose the other files in it, so the operator has to decide.
 require_access() {
-  [ -e "$1" ] || return 0
-  # shellcheck disable=SC2016 # the second shell expands it
-  chroot --userspec="$user:$(id -g -- "$user")" --groups="$(id -G -- "$user" | tr ' ' ,)" / /bin/sh -c '[ -x "$0" ]' "$1" 2>/dev/null
-  [ $? != 1 ] || refuse "the user $user can't enter $1." \
+  [ ! -e "$1" ] || ! is_denied -x "$1" || refuse "the user $user can't enter $1." \
     "Give that user access to it and to the directories above it, or set \`user = root\` in the cluster file." \
     "Then run: $start_command"
+}
+
+# is_denied -x|-w PATH. Succeeds only if the test ran as the user, and failed.
+is_denied() {
+  # shellcheck disable=SC2016 # the second shell expands it
+  chroot --userspec="$user:$(id -g -- "$user")" --groups="$(id -G -- "$user" | tr ' ' ,)" / /bin/sh -c 'test "$@"' sh "$@" 2>/dev/null
+  [ $? = 1 ]
 }
 
 write_marker() {
