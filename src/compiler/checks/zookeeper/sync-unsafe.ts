@@ -5,7 +5,7 @@ import { inVersions, versionIntervals } from "../../catalog/availability.ts";
 import { listOf } from "../../catalog/condition.ts";
 import type { Version } from "../../catalog/version.ts";
 import { advise, assignment, describedAs, removal, together } from "../../diagnostics/advice.ts";
-import { existingFilesAt, spell } from "../../diagnostics/spell.ts";
+import { existingFilesAt } from "../../diagnostics/spell.ts";
 import { formatList } from "../../diagnostics/wording.ts";
 import type { Cluster, Ensemble, Member } from "../../model/cluster.ts";
 import { meets } from "../../model/conditions.ts";
@@ -104,7 +104,9 @@ function describeExposures(ensemble: Ensemble, exposures: readonly Exposure[], v
   const causes = formatList(defectsOf(exposures).map(({ name }) => name));
   const problem = `${subject} can lose acknowledged writes because of ${causes}`;
   if (!exposures.every(({ isAvailable }) => isAvailable)) return problem;
-  const workarounds = new Set(exposures.map(({ option, value }) => spell(ensemble, option, value)));
+  // The help says where existing files take the settings, such as in `ZOO_CFG_EXTRA`.
+  const equals = existingFilesAt(ensemble) === undefined ? " = " : "=";
+  const workarounds = new Set(exposures.map(({ option, value }) => `\`${option}${equals}${value}\``));
   return `without ${formatList([...workarounds])}, ${problem}`;
 }
 

@@ -129,6 +129,12 @@ describe("existing files", () => {
     ]);
   });
 
+  test("get the place of the settings only in the help", async () => {
+    expect(await notices(compose("3.9.3"))).toEqual([
+      expect.stringMatching(/^without `snapshotSizeFactor=-1` and `forceSnapshotSync=true`, ZooKeeper 3\.9\.3 /),
+    ]);
+  });
+
   test("get the notice if only some servers have the settings", async () => {
     const first = { ZOO_CFG_EXTRA: "snapshotSizeFactor=-1 forceSnapshotSync=true" };
     const others = { ZOO_CFG_EXTRA: "snapshotSizeFactor=-1" };
