@@ -4,6 +4,7 @@
 // Each service gets a short script with its own values, which loads a shared library. The sources of both are in
 // targets/runtime/host/guard. A "view" holds the values for the script's template, already quoted for the shell.
 import { memoize } from "../../support/memoize.ts";
+import type { Origin } from "../model/cluster.ts";
 import { guardPath, normalizePath, stateDirectoriesOf, type StateDirectory } from "../model/state-directories.ts";
 import { render, type View } from "../targets/render.ts";
 import type { GuardSource } from "../targets/target.ts";
@@ -125,12 +126,16 @@ function createTakeoverViews(service: Service, context: Context): View[] {
   const { installation, drafts, quoter } = context;
   if (service.user === "root" || installation.layout.isImage === true) return [];
   const calls = (action: string, paths: readonly string[]): View[] =>
-    [...new Set(paths)].map((path) => ({ action, path: quoter.quote({ text: path }), patterns: "" }));
+    [...new Set(paths)].map((path) => ({
+      action,
+      path: quoter.quote({ text: path, moreOrigins: () => originsOfDirectory(path, installation) }),
+      patterns: "",
+    }));
   const data = context.directories
     .filter(({ files }) => files.length > 0)
     .map(({ base, below, files }) => ({
       action: "take_over data",
-      path: quoter.quote({ text: base + below }),
+      path: quoter.quote({ text: base + below, moreOrigins: () => originsOfDirectory(base, installation) }),
       patterns: quoter.quote({ text: files.join(" ") }),
     }));
   const directories = service.directories.map(normalizePath);
@@ -139,10 +144,21 @@ function createTakeoverViews(service: Service, context: Context): View[] {
   const secrets = drafts.filter(({ secretOwner }) => secretOwner === service.user).map(({ path }) => path);
   // The init system gives each directory to the user only after the guard has run.
   const outermost = directories.filter((path) => !directories.some((other) => path.startsWith(`${other}/`)));
-  const parents = outermost.map((path) => path.replace(/\/[^/]*$/, ""));
+  const parents = outermost.map(parentOf);
   const prefix = installation.layout.prefix === undefined ? "" : (prefixOf(installation) ?? "");
   const entered = [...parents, prefix].filter((path) => path !== "");
   return [...data, ...logs, ...calls("take_over secret", secrets), ...calls("require_access", entered)];
+}
+
+/** The origins of the settings that name this directory, or one directly in it. */
+function originsOfDirectory(path: string, { member }: Installation): Origin[] {
+  return [...member.settings.values()]
+    .filter(({ text }) => text.startsWith("/") && [normalizePath(text), parentOf(normalizePath(text))].includes(path))
+    .map(({ origin }) => origin);
+}
+
+function parentOf(path: string): string {
+  return path.replace(/\/[^/]*$/, "");
 }
 
 function formatVariable(index: number): string {
