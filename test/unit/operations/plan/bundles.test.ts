@@ -99,7 +99,8 @@ describe("plan", () => {
   });
 
   test("shows a new password of the script, but not its value", async () => {
-    const { run, read, rollOut } = project(`packaging = tarball  clientPort = 0  secureClientPort = 2281
+    const { run, read, rollOut } =
+      project(`packaging = tarball  user = zookeeper  clientPort = 0  secureClientPort = 2281
       serverCnxnFactory = "org.apache.zookeeper.server.NettyServerCnxnFactory"  ssl.trustStore.location = "/etc/ca.pem"
       ssl.keyStore.location = "/etc/zk.p12"  ssl.keyStore.password = secret("env:PW")  ${hourly}`);
     await rollOut();

@@ -7,7 +7,7 @@ const withChronos = (settings: string): string => `cluster c { os = debian12 }
 node m1 at 10.0.0.1
 ensemble main on m1
 masters on m1
-framework chronos on m1 { ${settings} }
+framework chronos on m1 { zk_path = "/chronos"  ${settings} }
 `;
 
 function described(before: string, after: string): readonly string[] {

@@ -15,6 +15,8 @@ client app at ${client} { zk = main/app }
 `;
 }
 
+const ids124 = "ids = { z1: 1, z2: 2, z4: 4 }";
+
 async function compiled(source: string): Promise<string> {
   const folder = temporaryFolder({ "c.mesos": source });
   expect(await mesosc(["compile"], { folder })).toMatchObject({ exitCode: 0 });
@@ -24,7 +26,7 @@ async function compiled(source: string): Promise<string> {
 test.each([
   [{}, { nodes: "12345" }, "open 12345, services"],
   [{ nodes: "12345" }, {}, "services, close 123"],
-  [{}, { nodes: "124" }, "open 1243, services, close 124"],
+  [{}, { nodes: "124", settings: ids124 }, "open 1243, services, close 124"],
   [{}, { settings: "clientPort = 2182" }, "open 123, services, close 123"],
   [{}, { settings: "maxClientCnxns = 99" }, "services"],
   [{}, { client: "10.9.0.0/16" }, "open 123"],
@@ -45,7 +47,7 @@ test.each([
   [{}, { client: "10.4.0.0/24" }, ["left at 10.9.0.0/24: "]],
   [{ client: "10.3.0.[1..5]" }, { client: "10.3.0.[2..4]" }, ["left at 10.3.0.1 and 10.3.0.5: "]],
   [{ client: "10.9.0.1, 10.9.0.9, 2001:db8::/64" }, {}, ["left at 2001:db8::/64: "]],
-  [{}, { client: "10.9.0.0/16", nodes: "124" }, []],
+  [{}, { client: "10.9.0.0/16", nodes: "124", settings: ids124 }, []],
   [{ firewall: "none" }, {}, ["`mesosc ports` lists every client"]],
   [{}, { firewall: "none" }, ["opens the ports to all addresses"]],
 ])("the effect on clients from %j to %j", async (before, after, expected) => {

@@ -22,7 +22,7 @@ ensemble main on ${parts.servers ?? "m*"} { ${parts.zk ?? ""} }
 masters on m* { ${parts.masters ?? ""} }
 agents on ${parts.on ?? "a*"} { ${parts.agents ?? ""} }
 framework marathon on m[1..2] { ${parts.marathon ?? ""} }
-framework chronos on m[1..2] { ${parts.chronos ?? ""} }
+framework chronos on m[1..2] { zk_path = "/chronos"  ${parts.chronos ?? ""} }
 `;
 
 function forPlaybook(before: Parts | undefined, after: Parts): ExecutorPlan {

@@ -19,7 +19,8 @@ ${more}`;
 const marathon = (release: string, version = "1.8.1"): string =>
   mesos(`mesos = ${version}  marathon = ${release}`, "framework marathon on f*");
 
-const chronos = (release: string): string => mesos(`mesos = 1.8.1  chronos = ${release}`, "framework chronos on f*");
+const chronos = (release: string): string =>
+  mesos(`mesos = 1.8.1  chronos = ${release}`, 'framework chronos on f* { zk_path = "/chronos" }');
 
 describe("settings that older servers don't support are deferred until all servers are upgraded", () => {
   test.each([
@@ -163,7 +164,8 @@ describe("dependencies to install on a host", () => {
 
   test("Java for a new service that doesn't run on the system's default", () => {
     const before = marathon("1.7.174");
-    const withChronos = (jvm: string): string => `${before}\nframework chronos on f* { jvm { ${jvm} } }\n`;
+    const withChronos = (jvm: string): string =>
+      `${before}\nframework chronos on f* { zk_path = "/chronos"  jvm { ${jvm} } }\n`;
     expect(needsOf(before, withChronos("version = 17"))).toEqual(["install Java 8 on f[1..2] first"]);
     expect(needsOf(before, withChronos("version = 8"))).toEqual([]);
     expect(needsOf(before, withChronos("version = 17 } software { packages = [temurin-8-jre]"))).toEqual([]);

@@ -157,9 +157,9 @@ describe("software", () => {
 
   test("a Java that is too new is only a warning if the cluster file adds classes", () => {
     const severity = (jvm: string) =>
-      derive(mesos(`framework chronos on m[1..2] { ${jvm} }`)).findLast((each) => each.test === "java")?.failures[
-        "unsupported"
-      ]?.severity;
+      derive(mesos(`framework chronos on m[1..2] { zk_path = "/chronos"  ${jvm} }`)).findLast(
+        (each) => each.test === "java",
+      )?.failures["unsupported"]?.severity;
     expect([severity(""), severity('jvm { options = ["-Xbootclasspath/a:/jaxb.jar"] }')]).toEqual(["error", "warning"]);
   });
 

@@ -185,7 +185,7 @@ test.each(["debian12", "debian7", "ubuntu14.04"])("custom installations on %s im
     masters on m1 { service { executable = "/data/mesos-master" } }
     agents on m1 { service { executable = "/data/mesos-slave" } }
     framework marathon on m1 { jvm { jar = "/srv/m.jar" } }
-    framework chronos on m1 { jvm { classpath = ["/srv/c.jar"] } }`);
+    framework chronos on m1 { zk_path = "/chronos"  jvm { classpath = ["/srv/c.jar"] } }`);
   if (checked === undefined) throw new Error("the cluster has errors");
   const { comparison, text, skipped } = await importAgain(checked);
   expect(

@@ -56,9 +56,9 @@ test.each(fewOf(layouts))("$name", async ({ tree }) => {
     names.push(name);
     return name;
   };
-  // A library has no settings, so import doesn't read it.
+  // A library has no settings, and neither has the unit that creates the user, so import doesn't read them.
   const files = tree.files.map((file) =>
-    file.kind === "link" || file.isLibrary === true
+    file.kind === "link" || file.isLibrary === true || /\/mesosc-.+-user\.service$/.test(file.path)
       ? file
       : { ...file, content: withMadeUp(file.path, reveal(file.content), add) },
   );

@@ -7,6 +7,7 @@ import {
   checkFiles,
   mastersUrl,
   problemsIn,
+  safeSync,
   walkthroughByHand,
   zooCfg,
   type Files,
@@ -74,7 +75,9 @@ describe("a server that the others list by name", () => {
   test.each([[[zooCfg(), zooCfg(), byAddress]], [[byAddress, byAddress, zooCfg()]]])(
     "can list them by address (%#)",
     async (lists) => {
-      expect(await outputOf(servers(lists))).toMatch(/no problems found: checked 3 ZooKeeper servers\n/);
+      expect(await outputOf(servers(lists.map((text) => text + safeSync)))).toMatch(
+        /no problems found: checked 3 ZooKeeper servers\n/,
+      );
       expect(await outputOf(servers(lists), ["import", "."])).toContain("node z[1..3] at 10.0.0.[1..3]\n");
     },
   );
@@ -137,5 +140,7 @@ test.each([
   ["myid-zero", zooCfg().replace("server.1", "server.0")],
   ["zk-timing", zooCfg().replace("syncLimit=5", "syncLimit=30")],
 ])("%s is only a notice for an ensemble that works", async (code, text) => {
-  expect((await checkFiles({ "zoo.cfg": text })).diagnostics).toMatchObject([{ code, severity: "information" }]);
+  expect((await checkFiles({ "zoo.cfg": text + safeSync })).diagnostics).toMatchObject([
+    { code, severity: "information" },
+  ]);
 });

@@ -6,6 +6,7 @@ import {
   composeFile,
   mastersUrl,
   mistakesIn,
+  safeSync,
   zooCfg,
   type Files,
 } from "../../../helpers/daemon-files.ts";
@@ -92,7 +93,7 @@ describe("ZooKeeper servers", () => {
   });
 
   test("a split is reported", async () => {
-    const { diagnostics } = await checkFiles(inDirectories({ dev: right, prod: wrong }, false));
+    const { diagnostics } = await checkFiles(inDirectories({ dev: right + safeSync, prod: wrong + safeSync }, false));
     expect(diagnostics).toMatchObject([{ code: "server-list-mismatch", severity: "information" }]);
   });
 

@@ -1,6 +1,6 @@
 // Tests the rules that changed in ZooKeeper 3.10.0, in a cluster file and in a zoo.cfg.
 import { expect, test } from "vitest";
-import { basicSettings, checkFiles, problemsIn, zooCfg } from "../../../helpers/daemon-files.ts";
+import { basicSettings, checkFiles, problemsIn, safeSync, zooCfg } from "../../../helpers/daemon-files.ts";
 
 const withoutPlaces = (problems: readonly string[]): readonly string[] =>
   problems.map((problem) => problem.replace(/ \S+$/, "")).filter((problem) => !problem.includes("version-"));
@@ -36,10 +36,10 @@ test.each<[string, object, readonly string[]]>([
       .join("");
   const source = `cluster t { os = debian12 }
 node n[1..3] at 10.77.0.[1..3]
-ensemble main on n* {\nversion = ${version}\npackaging = tarball\n${lines(JSON.stringify)}}\n`;
+ensemble main on n* {\nversion = ${version}\npackaging = tarball\nuser = zookeeper\n${lines(JSON.stringify)}}\n`;
   expect(withoutPlaces(await problemsIn({ "cluster.mesos": source }, ["cluster.mesos"]))).toEqual(expected);
   // JVM flags can set the options that a zoo.cfg lacks, so the severity differs there.
-  const { diagnostics } = await checkFiles({ "zoo.cfg": zooCfg() + lines(String) }, [
+  const { diagnostics } = await checkFiles({ "zoo.cfg": zooCfg() + safeSync + lines(String) }, [
     "--as",
     `zookeeper=${version}`,
     ".",

@@ -77,7 +77,7 @@ describe("racks", () => {
 
 describe("findings", () => {
   test("are listed, and marked at the role and the node", () => {
-    const texts = textsOf(draw(`${small}framework chronos on m2 { http_port = 5050 }\n`));
+    const texts = textsOf(draw(`${small}framework chronos on m2 { zk_path = "/chronos"  http_port = 5050 }\n`));
     expect(texts.some((text) => text.startsWith("error: port 5050 on m2 is used by both"))).toBe(true);
     // In the list, at the framework, and at its service on m2.
     expect(texts.filter((text) => text === "1")).toHaveLength(3);

@@ -48,7 +48,7 @@ test.each([
 });
 
 test.each([
-  "ensemble main on z* { packaging = custom }",
+  "ensemble main on z* { packaging = custom  user = zookeeper }",
   "ensemble main on z* { kerberos {} }",
   'ensemble main on z* { dataDir = "/${disk}" }',
   `${mesos}framework marathon on z1 { metrics_statsd = true  metrics_statsd_port = 8125 }`,

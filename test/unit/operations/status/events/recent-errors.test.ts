@@ -14,7 +14,7 @@ node m at 10.0.0.1
 ensemble main on m
 masters on m
 agents on m
-framework chronos on m`);
+framework chronos on m { zk_path = "/chronos" }`);
 
 /** The daemon's time zone is 5:30 hours ahead of UTC. */
 function at(secondsAgo: number): string {

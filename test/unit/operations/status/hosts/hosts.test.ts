@@ -154,14 +154,20 @@ test("reports services that are stopped, or that started before their files chan
 });
 
 test.each([
-  ["chronos", "2.4.0", "org.apache.mesos.chronos.scheduler.Main", "", "-Xmx512m"],
-  ["chronos", "3.0.2", "org.apache.mesos.chronos.scheduler.Main", "jvm { heap = 512MB }", "-Xmx512m"],
+  ["chronos", "2.4.0", "org.apache.mesos.chronos.scheduler.Main", 'zk_path = "/chronos"', "-Xmx512m"],
+  [
+    "chronos",
+    "3.0.2",
+    "org.apache.mesos.chronos.scheduler.Main",
+    'zk_path = "/chronos"  jvm { heap = 512MB }',
+    "-Xmx512m",
+  ],
   ["marathon", "1.1.7", "mesosphere.marathon.Main", "", "-Xmx512m"],
   ["marathon", "1.4.13", "mesosphere.marathon.Main", "jvm { heap = 1GB }", "-Xmx1024m"],
 ])(
   "the JVM arguments that the wrapper of %s %s adds aren't reported as drift",
-  async (name, version, main, jvm, heap) => {
-    const text = `${cluster.replace("os =", `versions { ${name} = ${version} }  $&`)}framework ${name} on m1 { ${jvm} }\n`;
+  async (name, version, main, settings, heap) => {
+    const text = `${cluster.replace("os =", `versions { ${name} = ${version} }  $&`)}framework ${name} on m1 { ${settings} }\n`;
     const { folder, write, run } = await deployed(text);
     const conf = join(folder, `nodes/m1/etc/${name}/conf`);
     const options = readdirSync(conf).flatMap((file) => [`--${file}`, readFileSync(join(conf, file), "utf8").trim()]);
@@ -244,6 +250,7 @@ test("a difference points at the line that sets the value", async () => {
   environment { TEAM = ${first} }
   service { open_files = ${String(number * 10_000)} }
   jvm { heap = ${String(number)}GB }
+  zk_path = "/chronos"
 }
 `;
   const machines = await deployed(text("ann", "bob", 1));

@@ -177,7 +177,7 @@ test.each([
     requests.push(url);
     response.end("pong");
   };
-  const text = cluster(`chronos = ${version}`, "framework chronos on f*");
+  const text = cluster(`chronos = ${version}`, 'framework chronos on f* { zk_path = "/chronos" }');
   const results = await statusOf(text, { f1: chronos, f2: chronos }, frameworks);
   expect(results).toContain(expected);
   expect(results).not.toContain("no leader");

@@ -53,7 +53,7 @@ const mesos = `cluster prod { os = centos7  versions { mesos = 1.1.0 } }
 node z[1..3] at 10.0.0.[1..3]
 ensemble main on z*
 masters on z*
-framework chronos on z[1..2] { mesos_role = jobs }
+framework chronos on z[1..2] { zk_path = "/chronos"  mesos_role = jobs }
 `;
 const marathon = `${mesos.replace("1.1.0", "1.11.0").replace(/framework.*/, "")}framework marathon on z[1..2] { enable_features = [external_volumes] }`;
 

@@ -208,7 +208,8 @@ ensemble main on m* { ${more} }
       return planned(version(from), version(to));
     };
     expect(await upgrade("")).not.toContain("Manual actions");
-    const files = 'ssl.quorum.keyStore.location = "/k.pem"  ssl.quorum.trustStore.location = "/t.pem"';
+    const files =
+      'user = zookeeper  ssl.quorum.keyStore.location = "/k.pem"  ssl.quorum.trustStore.location = "/t.pem"';
     const plan = await upgrade(`sslQuorum = true  ${files}`);
     expect(plan).toContain(
       "zookeeper: set `fips-mode = false` if servers should keep verifying each other's hostnames: ",
