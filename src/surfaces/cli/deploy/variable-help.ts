@@ -2,8 +2,11 @@
 import { Help } from "commander";
 import { variableDefaults, variableKinds } from "../../../operations/deploy/variables.generated.ts";
 
-/** An example and the effect of each variable. The executor's options.py defines the names and the defaults. */
-const descriptions: Readonly<Record<string, readonly [example: string, effect: string]>> = {
+/** `alternative` follows the default, if the cluster can change that. */
+type Description = readonly [example: string, effect: string, alternative?: string];
+
+/** The executor's options.py defines the names and the defaults. */
+const descriptions: Readonly<Record<string, Description>> = {
   adopt: [
     "adopt=m1,m2",
     "assign the services on these hosts, or on `all`, to this cluster, for example after renaming it",
@@ -43,7 +46,7 @@ const descriptions: Readonly<Record<string, readonly [example: string, effect: s
     "start_empty=main",
     "start this ensemble, or `masters`, without the data that its hosts kept, and move that data aside",
   ],
-  tries: ["tries=600", "allow this many seconds for a service to become healthy"],
+  tries: ["tries=600", "allow this many seconds for a service to become healthy", ", or three times `initLimit`"],
   unchecked: ["unchecked=marathon", "skip the health checks of these services, and require only a running process"],
   unlock: ["unlock=true", "take over the lock from another run, even if this run has nothing to change"],
   unsafe: [
@@ -63,9 +66,13 @@ export function describeVariables(): readonly VariableHelp[] {
   return [...variableKinds.keys()].map((name) => {
     const description = descriptions[name];
     if (description === undefined) throw new Error(`the variable ${name} has no description`);
-    const [example, effect] = description;
+    const [example, effect, alternative = ""] = description;
     const byDefault = variableDefaults.get(name);
-    return { name, example, effect: byDefault === undefined ? effect : `${effect} (default: ${byDefault})` };
+    return {
+      name,
+      example,
+      effect: byDefault === undefined ? effect : `${effect} (default: ${byDefault}${alternative})`,
+    };
   });
 }
 

@@ -44,7 +44,7 @@ test("the help of apply says what each variable does, within 80 columns", () => 
   const [, variables = ""] = /^Variables .*\n([^]*?)\n\n/m.exec(pages.get("apply") ?? "") ?? [];
   const lines = variables.split("\n");
   expect(variables.replaceAll(/\s+/g, " ")).toContain(
-    "tries=600 allow this many seconds for a service to become healthy (default: 300)",
+    "tries=600 allow this many seconds for a service to become healthy (default: 300, or three times `initLimit`)",
   );
   expect(lines.filter((line) => line.length > 80 || !/^ {2}(\S+=\S+)? {2,}\S/.test(line))).toEqual([]);
 });
