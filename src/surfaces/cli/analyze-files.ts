@@ -1,6 +1,6 @@
 // Analyzes the cluster files given on the command line.
 import { resolve } from "node:path";
-import { withAdviceFromHistory, type Analysis } from "../../compiler/analysis.ts";
+import type { Analysis } from "../../compiler/analysis.ts";
 import type { Version } from "../../compiler/catalog/version.ts";
 import { nearest } from "../../compiler/diagnostics/nearest.ts";
 import { escapeControls } from "../../compiler/diagnostics/escape-controls.ts";
@@ -13,14 +13,13 @@ import { isDaemonSource } from "../../compiler/workspace/cluster-source.ts";
 import { printDiagnostics } from "../../compiler/output/print-diagnostics.ts";
 import type { Disk } from "../../support/disk.ts";
 import { memoizeText } from "../../support/memoize.ts";
-import { defaultHistory } from "./history-reader.ts";
 import { inputFile } from "./input-files.ts";
 import { unknownName, UsageError, type CliContext } from "../../compiler/cli-context.ts";
 import { definitionsOf, repeated, type Flags } from "./flags.ts";
 import { knownVersion } from "../../compiler/catalog/newer-version.ts";
 import { requestedVersion } from "./daemon-lookup.ts";
 
-type ExtraRequest = Partial<
+export type ExtraRequest = Partial<
   Pick<
     AnalysisRequest,
     "previous" | "historyOf" | "original" | "needsSecrets" | "withholdsSecrets" | "acceptsAssumptions" | "disk"
@@ -62,14 +61,12 @@ export function analysisRequest(cli: CliContext, flags: Flags): Omit<AnalysisReq
 
 /** Analyzes the file of a command that takes exactly one. */
 export async function analyzeFile(cli: CliContext, file: string, flags: Flags, more?: ExtraRequest): Promise<Analysis> {
-  const path = inputFile(file, cli.folder);
-  const [analysis] = (await analyzeFiles(cli, [path], flags, more)) as [Analysis];
+  const [analysis] = (await analyzeFiles(cli, [inputFile(file, cli.folder)], flags, more)) as [Analysis];
   if (analysis.checked === undefined && isDaemonSource(analysis.sources[0]?.text ?? "")) {
     const help = `check it with \`mesosc check\`, or turn it into one with \`mesosc import ${escapeControls(file)} -o cluster.mesos\``;
     throw new UsageError(`${escapeControls(file)} is the configuration of a daemon, not a cluster file`, help);
   }
-  const isCompared = more?.previous !== undefined || more?.historyOf !== undefined;
-  return isCompared ? analysis : withAdviceFromHistory(analysis, () => defaultHistory(cli, flags)?.(path));
+  return analysis;
 }
 
 /** Reads each file once, so that an edit during a command doesn't affect its later analyses. */

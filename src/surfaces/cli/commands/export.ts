@@ -1,6 +1,7 @@
 // `mesosc export`: prints the resolved cluster as JSON.
 import { exportJson } from "../../../operations/export/export-json.ts";
-import { analyzeFile, checkedOrReported } from "../analyze-files.ts";
+import { checkedOrReported } from "../analyze-files.ts";
+import { analyzeWithAdvice } from "../analyze-with-advice.ts";
 import { withExamples, type CliCommand } from "../command.ts";
 import { formatFlag, repeated, withClusterFlags } from "../flags.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
@@ -19,7 +20,7 @@ const exportCommand: CliCommand = {
     });
   },
   async run(cli, { operands: [file = onlyClusterFile(cli.folder)], flags }): Promise<ExitCode> {
-    const analysis = await analyzeFile(cli, file, flags, { withholdsSecrets: true });
+    const analysis = await analyzeWithAdvice(cli, file, flags, { withholdsSecrets: true });
     const cluster = checkedOrReported(cli, analysis);
     if (cluster === undefined) return 1;
     const json = exportJson(cluster, selectedNodes(repeated(flags, "node"), analysis));

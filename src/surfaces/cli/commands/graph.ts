@@ -9,7 +9,8 @@ import { allowProblems } from "../../../operations/status/problems/allow-problem
 import { withCertificateProblems } from "../../../operations/status/problems/certificate-problems.ts";
 import { probeCluster } from "../../../operations/status/probe-cluster.ts";
 import { unsuppressedProblems } from "../../../operations/status/status.ts";
-import { analyzeFile, analyzeWithoutCertificates } from "../analyze-files.ts";
+import { analyzeWithoutCertificates } from "../analyze-files.ts";
+import { analyzeWithAdvice } from "../analyze-with-advice.ts";
 import { printDiagnostics } from "../../../compiler/output/print-diagnostics.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
 import { outputFile } from "../project-bounds.ts";
@@ -36,7 +37,7 @@ export const graph: CliCommand = {
     const given = single(flags, "output");
     const output = given === "-" ? undefined : given;
     const draw = drawingFor(output);
-    const analyze = flags["live"] === true ? analyzeWithoutCertificates : analyzeFile;
+    const analyze = flags["live"] === true ? analyzeWithoutCertificates : analyzeWithAdvice;
     const analysis = await analyze(cli, file, flags);
     printDiagnostics(cli, analysis, [], { withVersions: true });
     const text = draw(flags["live"] === true ? await withLiveStatus(analysis) : analysis);

@@ -14,7 +14,8 @@ import { printResults } from "../../../operations/preflight/print-results.ts";
 import { requirementsOf } from "../../../operations/preflight/requirements.ts";
 import { resultsOf, type HostRun } from "../../../operations/preflight/results.ts";
 import { preflightScript, standaloneScript } from "../../../operations/preflight/script.ts";
-import { analyzeFile, checkedOrReported } from "../analyze-files.ts";
+import { checkedOrReported } from "../analyze-files.ts";
+import { analyzeWithAdvice } from "../analyze-with-advice.ts";
 import { withExamples, type CliCommand } from "../command.ts";
 import { formatFlag, repeated, single, withClusterFlags, type Flags } from "../flags.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
@@ -46,7 +47,7 @@ export const preflight: CliCommand = {
     const scriptNode = single(flags, "script");
     if (scriptNode !== undefined && ("node" in flags || single(flags, "format") === "json"))
       throw new UsageError("--script can't be used with --node or --format json", "remove one of them");
-    const analysis = await analyzeFile(cli, file, flags);
+    const analysis = await analyzeWithAdvice(cli, file, flags);
     const cluster = checkedOrReported(cli, analysis);
     if (cluster === undefined) return 2;
     const settings = sshSettings(flags, cli, cluster);

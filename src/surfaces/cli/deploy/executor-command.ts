@@ -16,6 +16,7 @@ import { jsonDisplay, TextDisplay } from "../../../operations/rollout/display.ts
 import { variablesOf, type Variables } from "../../../operations/rollout/variables.ts";
 import type { ExitCode, CliContext } from "../../../compiler/cli-context.ts";
 import { analyzeFile, unchangingDisk, checkedOrReported } from "../analyze-files.ts";
+import { analyzeWithAdvice } from "../analyze-with-advice.ts";
 import { withSection, type Call } from "../command.ts";
 import { formatFlag, repeated, single, withClusterFlags, type Flags, type SharedFlag } from "../flags.ts";
 import { onlyClusterFile } from "../input-files.ts";
@@ -54,7 +55,7 @@ export async function runOperation(
   const allowed = allowedConsents(flags);
   const file = given ?? onlyClusterFile(cli.folder);
   const inputs = { needsSecrets: true, acceptsAssumptions: !isRollout, disk: unchangingDisk() };
-  const analysis = await analyzeFile(cli, file, flags, inputs);
+  const analysis = await analyzeWithAdvice(cli, file, flags, inputs);
   const cluster = checkedOrReported(cli, analysis);
   // A maintenance step for whole hosts prints a line for each service, so the display's columns must fit the services' names.
   const services = cluster && !isRollout ? serviceGroups(cluster).map(({ service }) => service) : [];

@@ -22,6 +22,9 @@ import { selectedNodes } from "../node-selection.ts";
 import { outputFile } from "../project-bounds.ts";
 import { UsageError, type ExitCode, type CliContext } from "../../../compiler/cli-context.ts";
 
+/** The readers are loaded only for a snapshot that is out of date, or that may have advice for an error. */
+const loadSnapshotState = () => import("../../../readers/hosts/stores/snapshot-state.ts");
+
 /** Whether `-o` names an existing snapshot, which makes `--format` optional. */
 export function isSnapshotFile({ folder }: CliContext, output: string | undefined): boolean {
   return output !== undefined && isSnapshot(textOnDisk(realDisk, resolve(folder, output)) ?? "");
@@ -41,7 +44,7 @@ export async function compileSnapshot(cli: CliContext, file: string, flags: Flag
   const alone = await analyzeWith();
   const analysis = await withAdviceFromHistory(alone, async (cluster) => {
     if (existing === undefined || !isSnapshot(existing)) return undefined;
-    const { historyOfSnapshot } = await import("../../../readers/hosts/stores/snapshot-state.ts");
+    const { historyOfSnapshot } = await loadSnapshotState();
     const selected = selectedNodes(repeated(flags, "node"), alone);
     return historyOfSnapshot({ saved: existing, path: output, cluster, targets: alone.targets, selected });
   });
@@ -74,8 +77,7 @@ export async function compileSnapshot(cli: CliContext, file: string, flags: Flag
 
   let findings = noFindings;
   if (existing !== undefined && isSnapshot(existing)) {
-    // The readers are loaded only for a snapshot that is out of date.
-    const { checkAgainstSnapshot } = await import("../../../readers/hosts/stores/snapshot-state.ts");
+    const { checkAgainstSnapshot } = await loadSnapshotState();
     findings = await checkAgainstSnapshot({ saved: existing, path: output, cluster, targets, selected, analyzeWith });
   }
   printFindings(cli, analysis, findings);

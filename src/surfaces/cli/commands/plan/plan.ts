@@ -17,7 +17,7 @@ import {
   withInstalled,
 } from "../../../../operations/output/installed-versions.ts";
 import { outsideFiles } from "./outside-files.ts";
-import { analyzeFile } from "../../analyze-files.ts";
+import { analyzeWithAdvice } from "../../analyze-with-advice.ts";
 import { printDiagnostics } from "../../../../compiler/output/print-diagnostics.ts";
 import { clusterFileHelp, onlyClusterFile } from "../../input-files.ts";
 import { withExamples, type CliCommand, type Call } from "../../command.ts";
@@ -63,7 +63,7 @@ async function run(cli: CliContext, given: Call): Promise<ExitCode> {
   const previous = withInstalled(baseline.record, installed);
 
   // 2. Check the cluster file, and plan the change. The diagnostics are printed afterward, because the plan adds its own.
-  const analysis = await analyzeFile(cli, file, flags, { previous });
+  const analysis = await analyzeWithAdvice(cli, file, flags, { previous });
   const { cluster, checked, diagnostics } = analysis;
   const isCompared = checked !== undefined || diagnostics.some(comparesStates);
   if (cluster !== undefined && isCompared) rejectOtherCluster(baseline, cluster.name, call);
