@@ -17,7 +17,14 @@ function analyse(main: FoundFile, ...included: readonly FoundFile[]): Analysis {
   });
 }
 
-const main = file("cluster.mesos", 'cluster c\ninclude "nodes.mesos"\nensemble main on m[1..3]\nmasters on m[1..3]\n');
+const main = file(
+  "cluster.mesos",
+  `cluster c { os = debian12  versions { mesos = 1.11.0-0.9.0 } }
+include "nodes.mesos"
+ensemble main on m[1..3]
+masters on m[1..3]
+`,
+);
 
 test("an unchanged file keeps its syntax when another one is edited", () => {
   const first = analyse(main, file("nodes.mesos", "node m[1..3] at 10.0.0.[1..3]\n"));

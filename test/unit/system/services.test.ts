@@ -283,7 +283,7 @@ const daemons: readonly Daemon[] = [
   {
     name: "Chronos 2.4.0 (mesosphere)",
     versions: "chronos = 2.4.0",
-    roles: [ensemble, masters, "framework chronos on x { packaging = mesosphere }"],
+    roles: [ensemble, masters, 'framework chronos on x { packaging = mesosphere  zk_path = "/chronos" }'],
     node: "x",
     services: [chronos],
     disabled: ["mesos-master", "mesos-slave"],
@@ -298,7 +298,7 @@ const daemons: readonly Daemon[] = [
   {
     name: "Chronos 3.0.2 (tarball)",
     versions: "chronos = 3.0.2",
-    roles: [ensemble, masters, "framework chronos on x { packaging = tarball }"],
+    roles: [ensemble, masters, 'framework chronos on x { packaging = tarball  zk_path = "/chronos" }'],
     node: "x",
     services: [{ ...chronos, command: ["/etc/chronos/start"], environmentFile: undefined }],
     disabled: [],

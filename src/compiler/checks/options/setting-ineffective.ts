@@ -42,9 +42,12 @@ A system property has no effect if the daemon reads the option only from its con
 ZooKeeper's start script reads \`JMXAUTH\` and \`JMXSSL\` only if \`JMXPORT\` is set, and then ignores \`JMXLOCALONLY\`. Cases that a correct file can have, such as the port of a disabled admin server, get a notice.`,
   bad: `
 cluster c { os = centos7 }
-framework chronos on m[1..2] { mail_server = "mail.example.com:25"  zk_path = "/chronos" }
-                                             ^^^^^^^^^^^^^^^^^^^^^ no effect`,
-  good: [':25"', ':25"  mail_from = "chronos@example.com"'],
+framework chronos on m[1..2] {
+  zk_path     = "/chronos"
+  mail_server = "mail.example.com:25"
+                ^^^^^^^^^^^^^^^^^^^^^ no effect
+}`,
+  good: [':25"', ':25"\n  mail_from   = "chronos@example.com"'],
   *checkRole(role, cluster) {
     yield* booleanPrograms(role, cluster, "never run");
     // A caution is an entry in the option data that says when a setting is ineffective, and why.

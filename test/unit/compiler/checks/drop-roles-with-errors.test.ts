@@ -220,7 +220,7 @@ ensemble main on m[1..3] { tickTime = 2000  minSessionTimeout = 4000  ${more("zo
 masters on m[1..3] { zk = main/mesos  max_agent_ping_timeouts = 6  credentials = "/etc/mesos/c"  ${more("mesos-master")} }
 agents on s[1..2] { ip = "\${node.v4}"  advertise_port = 5052  ${more("mesos-agent")} }
 framework marathon on m[1..2] { mesos_authentication_principal = x  mesos_authentication = true  mesos_authentication_secret_file = "/etc/secret"  ${more("marathon")} }
-framework chronos on m[1..2] { http_port = 4400  mail_server = "a:25"  mail_from = "b@c"  jvm { version = 8 }  ${more("chronos")} }
+framework chronos on m[1..2] { zk = main/jobs  http_port = 4400  mail_server = "a:25"  mail_from = "b@c"  jvm { version = 8 }  ${more("chronos")} }
 `;
 }
 

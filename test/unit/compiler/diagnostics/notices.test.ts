@@ -141,10 +141,10 @@ describe("in text", () => {
   test("each notice takes one line, after the frames of the warnings", async () => {
     const [frame = "", notices = "", summary] = (await run("check", withWarning)).results.split("\n\n");
     expect(frame).toMatch(/^warning\[.*\n.*┌─ cluster.mesos/);
-    expect(notices.split("\n")).toHaveLength(6);
+    expect(notices.split("\n")).toHaveLength(5);
     for (const line of notices.split("\n"))
       expect(line).toMatch(/^information\[[a-z-]+\]: .* \(cluster.mesos:\d+:\d+\)$/);
-    expect(summary).toBe("1 warning, 6 notices; for details, run `mesosc explain CODE FILE`\n");
+    expect(summary).toBe("1 warning, 5 notices; for details, run `mesosc explain CODE FILE`\n");
   });
 
   test("`explain` shows the source line and the help for a cluster file", async () => {

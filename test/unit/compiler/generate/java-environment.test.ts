@@ -14,12 +14,13 @@ const addOpens = "--add-opens=java.base/java.lang=ALL-UNNAMED";
 
 /** A cluster in which only the node `x` runs the role. */
 function clusterWith(system: string, role: string, settings: string): CheckedCluster {
+  const required = role === "framework chronos" ? 'zk_path = "/chronos"' : "";
   const { checked, diagnostics } = analysisOf(`cluster c { ${system} }
 node m[1..3] at 10.0.0.[1..3]
 node x at 10.0.0.9
 ensemble main on m*
 masters on m* { zk = main/mesos }
-${role} on x { ${settings} }
+${role} on x { ${settings}  ${required} }
 `);
   if (checked === undefined) throw new Error(diagnostics.map(({ code }) => code.code).join(", "));
   return checked;

@@ -26,8 +26,10 @@ const masters = (ensemble = "main"): string => `masters on z[1..3] { zk = ${ense
 type Edit = readonly [title: string, before: readonly string[], after: readonly string[]];
 
 describe.each(["marathon", "chronos"])("%s", (daemon) => {
-  const framework = (on = "z[1..2]", settings = "", name = ""): string =>
-    `framework ${daemon} ${name && `as ${name}`} on ${on} { packaging = tarball  jvm { home = "/opt/java" } ${settings} }`;
+  const framework = (on = "z[1..2]", settings = "", name = ""): string => {
+    const path = daemon === "chronos" && name === "" && settings === "" ? 'zk_path = "/chronos"' : "";
+    return `framework ${daemon} ${name && `as ${name}`} on ${on} { packaging = tarball  jvm { home = "/opt/java" } ${path}${settings} }`;
+  };
   const usual = [main, masters(), framework()];
 
   const losses: readonly Edit[] = [
@@ -143,7 +145,7 @@ test("the advice for the Chronos package, which follows the masters, resolves th
       main,
       other,
       masters(ensemble),
-      `framework chronos on z[1..2] { jvm { home = "/opt/java" } ${settings} }`,
+      `framework chronos on z[1..2] { zk_path = "/chronos"  jvm { home = "/opt/java" } ${settings} }`,
     ]);
   const given = { previous: roles("main") };
   expect(help(code, roles("other"), given)).toContain("`zk = main/chronos` and `packaging = tarball`");

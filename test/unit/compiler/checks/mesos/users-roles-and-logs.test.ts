@@ -40,7 +40,7 @@ test.each([
   ["0.2.0", "0.26.0", "", []],
 ])("Mesos-DNS %s with Mesos %s and `%s`", (dns, mesos, settings, severities) => {
   const text = `cluster c { os = centos7  versions { mesos = ${mesos}  mesos-dns = ${dns} } }
-framework mesos-dns on m[1..2] { ${settings} }`;
+framework mesos-dns on m[1..2] { resolvers = [10.0.0.53]  ${settings} }`;
   const found = diagnosticsOf(completeCluster(text)).filter(({ code }) => code.severity !== "information");
   expect(found.map(({ code }) => `${code.code} ${code.severity}`)).toEqual(
     severities.map((severity) => `framework-incompatible ${severity}`),

@@ -3,8 +3,11 @@ import { expect, test } from "vitest";
 import { messages, completeCluster } from "../../../../helpers/findings.ts";
 import { planBetween, stepsBetween } from "../../../../helpers/plan.ts";
 
-const framework = (settings: string, release = "marathon = 1.10.26", nodes = "m[1..2]"): string =>
-  `cluster c { versions { ${release} } }\nframework ${release.split(" ")[0] ?? ""} on ${nodes} { ${settings} }\n`;
+const framework = (settings: string, release = "marathon = 1.10.26", nodes = "m[1..2]"): string => {
+  const [name = ""] = release.split(" ");
+  const required = name === "chronos" ? '  zk_path = "/chronos"' : "";
+  return `cluster c { versions { ${release} } }\nframework ${name} on ${nodes} { ${settings}${required} }\n`;
+};
 const chronos = "chronos = 3.0.2";
 
 test.each([

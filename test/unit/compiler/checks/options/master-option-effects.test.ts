@@ -98,11 +98,15 @@ test.each([
 });
 
 test.each([
-  ["mesos-dns = 0.6.0", "", "framework mesos-dns 0.6.0 requires Mesos 1.7.3 or older, but the masters run 1.11.0"],
+  [
+    "mesos-dns = 0.6.0",
+    "resolvers = [10.0.0.53]",
+    "framework mesos-dns 0.6.0 requires Mesos 1.7.3 or older, but the masters run 1.11.0",
+  ],
   ["mesos-dns = 0.10.1", 'resolvers = ["ns.example.com"]', "expected an IP address for `resolvers[0]`"],
   [
     "mesos-dns = 0.10.1",
-    "dnsOn = false  httpOn = false",
+    "resolvers = [10.0.0.53]  dnsOn = false  httpOn = false",
     "`httpOn = false` and `dnsOn = false` cannot be used together",
   ],
   ["mesos-dns = 0.10.1", 'resolvers = ["10.0.0.53", "10.0.0.54:5353", "2001:db8::1", "[2001:db8::2]:53"]', undefined],

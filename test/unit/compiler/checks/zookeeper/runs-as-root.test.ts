@@ -1,12 +1,13 @@
-// An ensemble whose packaging has no user runs as root.
+// An ensemble runs as root only where the cluster file says so.
 import { expect, test } from "vitest";
 import { mesosc } from "../../../../helpers/cli.ts";
 
 test.each([
-  ["debian12", "packaging = tarball", "z1, z2 and z3"],
-  ["rhel9", "", "z1, z2 and z3"],
-  ["rhel9", "on z[1..2] { user = zookeeper }", "z3"],
-  ["rhel9", "user = root", "z1, z2 and z3"],
+  ["debian12", "packaging = tarball  version = 3.9.7", undefined],
+  ["debian12", "packaging = tarball  version = 3.9.7  user = root", "z1, z2 and z3"],
+  ["rhel9", "version = 3.9.7", undefined],
+  ["rhel9", "version = 3.9.7  user = root  on z[1..2] { user = zookeeper }", "z3"],
+  ["rhel9", "version = 3.9.7  user = root", "z1, z2 and z3"],
   ["debian12", "", undefined],
   ["debian12", "packaging = container", undefined],
 ])("on %s with %j, the note names %s, and --strict passes", async (os, settings, nodes) => {
