@@ -168,7 +168,7 @@ framework chronos on m3 {
 
 manualScenario("a Marathon without a principal hands its apps to one that has one", hosts, async (reader) => {
   const { edit, run, terminal } = reader;
-  const original = first.replace(/ \{ mesos_authentication_principal.*/, "");
+  const original = first.replace("  mesos_authentication_principal = marathon", "");
   const tasks = await deploy(reader, original);
   edit(inLab(original + second));
   await run("mesosc apply --sudo");
