@@ -74,7 +74,7 @@ describe.skipIf(lacks(...rollouts, "sudo"))("as a sudo user behind a jump host, 
     const harmful = cluster("node z[1..4] at 10.79.0.[1..4]")
       .replace("main on z*", "main on z4")
       .replace("masters on z*", "masters on z[1..3]")
-      .replace("chronos on z1", "chronos on z1 { chronos.user = web }");
+      .replace("zk_path = /chronos", "zk_path = /chronos  chronos.user = web");
     const output = await e2e.fail(harmful);
     expect(output).toContain("only 0 of the 3 voters that have the data would remain");
     expect(output).toContain("z1: framework chronos runs tasks as web, a user that doesn't exist");

@@ -112,7 +112,8 @@ scenario(
   { hosts: 4, baseline: three },
   async (run) => {
     const { z1, z2, z3, z4 } = run.hosts;
-    const file = withFirewall(clusterFile({ settings, nodes: `${nodeRange("1..2")}\nnode z4 at ${addresses.z4}` }));
+    const nodes = `${nodeRange("1..2")}\nnode z4 at ${addresses.z4}`;
+    const file = withFirewall(clusterFile({ settings: `${settings}  ids = { z4: 3 }`, nodes }));
     // Only the playbook can stop after it has opened the ports.
     assertSucceeded(await run.checkout.rollOut(file, "--tags c-firewall", { driver: playbook }));
     assert.include(unwrapped(await outputOf(run, `mesosc status --ssh ${sshConfig} || true`)), "temporary rules");

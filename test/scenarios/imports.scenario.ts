@@ -218,7 +218,10 @@ scenario(
 
 function withSuccessor(source: string): string {
   const nodes = `${nodeRange("1..2")}\nnode z4 at ${network}.4`;
-  return source.replace(nodeRange("1..3"), nodes).replace(/^  on z3 \{\n[^]*?^  \}\n/m, "");
+  return source
+    .replace(nodeRange("1..3"), nodes)
+    .replace(/^  on z3 \{\n[^]*?^  \}\n/m, "")
+    .replace(/^ensemble .* \{/m, "$&\n  ids = { z4: 3 }\n");
 }
 
 scenario("the first rollout replaces an imported server", startedBy([nohup, nohup, unit("quorum")], 4), async (run) => {

@@ -144,7 +144,7 @@ lifeCycle("Debian 13 with Docker", async (name) => {
   await Promise.all(servers.map((host) => shell(host, buildImage, previous)));
   run.edit("packaging = tarball", "packaging = container");
   run.edit(/version = .*/, `version = ${previous}`);
-  for (const setting of ["user = zookeeper", "service { hardening = true }"]) run.edit(setting, "");
+  run.edit("service { hardening = true }", "");
   const deployed = await operator.mesosc("apply");
   assertSucceeded(deployed);
   expect(deployed.output).toContain("the login user deploy");

@@ -9,8 +9,11 @@ import { scenario } from "./harness/scenario.ts";
 
 const backups = (keep: number): string => `backup { to = "/srv/backup"  keep = ${keep} }`;
 
-function withFirewall(nodes: string): string {
-  const file = clusterFile({ nodes, settings: backups(2) }).replace("debian12", "debian12  firewall = nftables");
+function withFirewall(nodes: string, ids = ""): string {
+  const file = clusterFile({ nodes, settings: `${backups(2)}  ${ids}` }).replace(
+    "debian12",
+    "debian12  firewall = nftables",
+  );
   return `${file}client app at ${controllerAddress} { zk = main/app }\n`;
 }
 
@@ -18,7 +21,7 @@ const baseline = withFirewall(nodeRange("1..3"));
 
 scenario("a gone peer isn't a client of the firewall", { hosts: 4, baseline }, async (run) => {
   const { z1, z2, z3, z4 } = run.hosts;
-  const replaced = withFirewall(`${nodeRange("1..2")}\nnode z4 at ${addresses.z4}`);
+  const replaced = withFirewall(`${nodeRange("1..2")}\nnode z4 at ${addresses.z4}`, "ids = { z4: 3 }");
   assertSucceeded(await run.checkout.rollOut(replaced, "--tags c-firewall", { driver: playbook }));
   // Without its link, the host can't close its connections, so its peers still list them.
   await shell(z3, "ip link set eth0 down");

@@ -140,7 +140,7 @@ function ensembleOn(ids: Ids, { release = "3.8.4", options = "" }: Settings, obs
   return `cluster c { versions { zookeeper = ${release} } }
 ${machines(ids)}
 # mesosc: allow ensemble-even on the way to an odd number
-ensemble main on ${[...ids.keys()].join(", ")} { packaging = tarball  ids = { ${list.join(", ")} }  ${observing}  ${options} }
+ensemble main on ${[...ids.keys()].join(", ")} { packaging = tarball  user = zookeeper  ids = { ${list.join(", ")} }  ${observing}  ${options} }
 `;
 }
 

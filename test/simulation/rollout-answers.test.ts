@@ -222,7 +222,8 @@ const resyncing = (names: string): Event => ({ variables: { mesosc_resync: names
 const hostsOf = (numbers: string): string[] => Array.from(numbers, (number) => `z${number}`);
 function firewalled(numbers: string, kind = "nftables"): Event {
   const nodes = Array.from(numbers, (number) => `z${number} at 10.0.0.${number}`).join("\nnode ");
-  const source = cluster("", "c", nodes).replace("debian12", `debian12  firewall = ${kind}`);
+  const ids = hostsOf(numbers).map((host, index) => `${host}: ${index + 1}`);
+  const source = cluster(`ids = { ${ids.join(", ")} }`, "c", nodes).replace("debian12", `debian12  firewall = ${kind}`);
   return { source: `${source}client app at 10.9.0.1 { zk = main/app }\n` };
 }
 /** Exactly these hosts have a firewall, and they admit only each other. */
