@@ -45,8 +45,9 @@ test.each(releasesWith("version"))("%s has every artifact", (_, release) => {
   release.expectOnlyExceptions("artifacts", missing);
 });
 
-test("exceptions name recorded releases, and the migration guide has their announcements", () => {
-  const guide = readFileSync(join(root, "docs/migration.md"), "utf8").replaceAll(/\s+/g, " ");
+test("exceptions name recorded releases, and the upgrade steps have their announcements", () => {
+  const pages = ["CHANGELOG.md", "docs/migration.md"].map((page) => readFileSync(join(root, page), "utf8"));
+  const guide = pages.join(" ").replaceAll(/\s+/g, " ");
   expect(exceptions.flatMap((each) => each.versions).filter((each) => !versions.includes(each))).toEqual([]);
   const announcements = exceptions.flatMap(({ announcement }) => announcement ?? []);
   expect(announcements.filter((text) => !guide.includes(text))).toEqual([]);

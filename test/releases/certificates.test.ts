@@ -6,12 +6,14 @@ import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { mesosc } from "../helpers/cli.ts";
 import { contentsOf, temporaryFolder } from "../helpers/folder.ts";
 import { run } from "../helpers/installed.ts";
+import { changedSettings, keepOldDefaults } from "./old-defaults.ts";
 import { withTls } from "./record/projects.ts";
 import { releaseOf, releasesWith, type Release } from "./releases.ts";
 
 /** Also sets the clock to the day of the recording. */
 function unpacked(release: Release) {
   const project = release.unpack("certificates.tar.gz");
+  keepOldDefaults(join(project.folder, "cluster.mesos"));
   const { validFrom } = new X509Certificate(readFileSync(join(project.folder, "certs/c/ca.pem")));
   vi.setSystemTime(Date.parse(validFrom) + 7_200_000);
   onTestFinished(() => void vi.useRealTimers());
@@ -26,7 +28,7 @@ test.each(releasesWith("certificates.tar.gz"))("the certificates of %s need no c
     messages: expect.stringContaining("up to date") as string,
   });
   expect(contentsOf(folder)).toEqual(before);
-  expect(JSON.parse((await call(["plan", "--format", "json"])).results)).toMatchObject({ steps: [], changes: [] });
+  expect(changedSettings((await call(["plan", "--format", "json"])).results)).toEqual([]);
 });
 
 describe("after 0.5.0 has replaced the CA of a project with secrets/", () => {
@@ -52,7 +54,7 @@ describe("after 0.5.0 has replaced the CA of a project with secrets/", () => {
       exitCode: 0,
       messages: expect.stringContaining("up to date") as string,
     });
-    expect(JSON.parse((await call(["plan", "--format", "json"])).results)).toMatchObject({ steps: [], changes: [] });
+    expect(changedSettings((await call(["plan", "--format", "json"])).results)).toEqual([]);
   });
 
   test("keys that a later renewal has superseded don't replace those in secrets/", async () => {

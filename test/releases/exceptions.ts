@@ -18,11 +18,13 @@ export interface Exception {
   /** Each must occur for each of the versions. */
   readonly findings: readonly (string | RegExp)[];
   readonly reason: string;
-  /** A quotation from docs/migration.md. */
+  /** A quotation from CHANGELOG.md or docs/migration.md. */
   readonly announcement?: string;
 }
 
 const before05 = ["0.1.0", "0.2.0", "0.3.0", "0.4.0"];
+const since06 = ["0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0", "0.11.0"];
+const since05 = ["0.5.0", ...since06];
 
 export const exceptions: readonly Exception[] = [
   {
@@ -84,11 +86,51 @@ export const exceptions: readonly Exception[] = [
   },
   {
     rule: "pipelines",
-    versions: ["0.5.0"],
-    findings: [/^compile .*: exits with 1$/, "plan clients.mesos --from clients-ansible: exits with 1"],
-    reason: "0.6.0 moved the code of the scripts into libraries, and changed the firewall's unit.",
-    announcement:
-      "Until then, `compile --check` exits with 1, and so does `plan --check` if the cluster has a firewall",
+    versions: since05,
+    findings: [/^(plan|compile) .*: exits with 1$/],
+    reason: "0.12.0 changed the defaults, and the files of every service.",
+    announcement: "`plan --check` and `compile --check` exit with 1 until then",
+  },
+  {
+    rule: "strict",
+    versions: ["0.2.0", "0.3.0", "0.4.0", ...since05],
+    findings: [/^os-assumed::/, /^version-unpinned::/, /^myid-positional::/, /^user-required::/, /^default-unsafe::/],
+    reason: "These clusters rely on a default that 0.12.0 removed, because it was a guess or unsafe.",
+    announcement: "add the settings that have no default",
+  },
+  {
+    rule: "strict",
+    versions: since06,
+    findings: [/^secret-exposed::ZooKeeper \S+ gets a secret in `jvm \{ options \}` on its command line/],
+    reason: "Every user of the host can read a JVM's arguments.",
+    announcement: "one in a JVM option is a warning",
+  },
+  {
+    rule: "restarts",
+    versions: [...before05, ...since05],
+    findings: [/^zookeeper: (snapshotSizeFactor|forceSnapshotSync)$/, /^mesos-(master|slave): log_dir$/],
+    reason: "The old defaults lose acknowledged writes, and fill the disk.",
+    announcement: "Write the settings whose old values you depend on",
+  },
+  {
+    rule: "restarts",
+    versions: since05,
+    findings: [/^(zookeeper|mesos-master|mesos-slave|marathon): restart$/, "marathon: restart_delay"],
+    reason: "0.12.0 changed the defaults, and the files of every service.",
+    announcement: "Every service restarts once",
+  },
+  {
+    rule: "command lines",
+    versions: since06,
+    findings: ["export good.mesos: lacks services[].options.log_dir"],
+    reason: "Mesos has no default `log_dir`.",
+    announcement: "none, so delete the old files",
+  },
+  {
+    rule: "command lines",
+    versions: ["0.9.0", "0.10.0", "0.11.0"],
+    findings: [/^check --format json --as mesos=1.11.0 warn.mesos: lacks diagnostics\[\]\.fix\./],
+    reason: "The only fix for that file was for the default `log_dir`.",
   },
   {
     rule: "command lines",
@@ -163,7 +205,14 @@ export const exceptions: readonly Exception[] = [
   },
   {
     rule: "types",
-    versions: ["0.7.0", "0.8.0", "0.9.0", "0.10.0"],
+    versions: ["0.9.0", "0.10.0", "0.11.0"],
+    findings: [/^\(it: Written\d+\): (api\.(CompileResult|NodePlan|NodeTree|Service)|browser\.Compiled) => it;$/],
+    reason:
+      "`unitLines` leads to the internal type `ExistingFiles`, which has new methods. The manual doesn't show it, and only mesosc creates one.",
+  },
+  {
+    rule: "types",
+    versions: ["0.7.0", "0.8.0"],
     findings: [/^\(it: Written\d+\): (api\.(CompileResult|NodePlan|NodeTree)|browser\.Compiled) => it; \(inexact\)$/],
     reason:
       "These releases reject these lines too: a tree can omit `record` and `bundles`, but they can't be undefined.",

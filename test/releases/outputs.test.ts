@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import type { PlanJson } from "../../src/operations/plan/output/plan-json.ts";
 import type { Outcome } from "../helpers/cli.ts";
+import { changedSettings, keepOldDefaults } from "./old-defaults.ts";
 import { outputPattern, releaseOf, releasesWith } from "./releases.ts";
 
 interface Change {
@@ -15,6 +16,13 @@ interface Change {
 }
 
 const unpacked = (version: string, only?: string) => releaseOf(version).unpack("outputs.tar.gz", only);
+
+function unpackedWithOldDefaults(version: string, only?: string) {
+  const project = unpacked(version, only);
+  for (const file of ["secrets.mesos", "clients.mesos", "imported/cluster.mesos"])
+    if (existsSync(join(project.folder, file))) keepOldDefaults(join(project.folder, file));
+  return project;
+}
 
 const outputs = releasesWith("outputs.tar.gz").flatMap(([version, release]) =>
   release.list("outputs.tar.gz").flatMap((entry) => {
@@ -125,7 +133,7 @@ describe.each(["0.3.0", "0.4.0"])("the state files of %s", (release) => {
   ])(
     "written by %s: only Marathon's Java options and restart delay change, and the other deployed files are unknown",
     async (_, words) => {
-      const outcome = await unpacked(release).call([...words, "--format", "json"]);
+      const outcome = await unpackedWithOldDefaults(release).call([...words, "--format", "json"]);
       expect(outcome.messages).toContain(".deployed");
       const summaries = changesIn(outcome).map(
         ({ files, differences }) => files ?? differences.map(({ name }) => name),
@@ -141,7 +149,7 @@ describe.each(["0.3.0", "0.4.0"])("the state files of %s", (release) => {
   });
 
   test("without one, plan predicts from the manifest which archives of the playbook change", async () => {
-    const { folder, call } = unpacked(release);
+    const { folder, call } = unpackedWithOldDefaults(release);
     rmSync(join(folder, "secrets-ansible.deployed"));
     const changes = changesIn(await call([...plan, "--format", "json"]));
     const archive = (service: string): string =>
@@ -161,16 +169,15 @@ describe.each(["0.3.0", "0.4.0"])("the state files of %s", (release) => {
 const withRecords = outputs.filter(([, cluster]) => cluster === "clients").map(([version]) => version);
 
 describe.each(withRecords)("the state files of %s", (release) => {
-  test.each(["secrets", "clients"])("for %s.mesos: no service changes unless a secret does", async (cluster) => {
-    const { call } = unpacked(release, `${cluster}-ansible`);
+  test.each(["secrets", "clients"])("for %s.mesos: no setting changes unless a secret does", async (cluster) => {
+    const { call } = unpackedWithOldDefaults(release, `${cluster}-ansible`);
     const words = ["plan", `${cluster}.mesos`, "--from", `${cluster}-ansible`, "--format", "json"];
     const { results, messages } = await call(words);
     expect(messages).toContain(".deployed");
-    const { changes, bundles = [] } = JSON.parse(results) as PlanJson;
-    expect(changes).toEqual([]);
+    const { bundles = [] } = JSON.parse(results) as PlanJson;
+    expect(changedSettings(results)).toEqual([]);
     expect(bundles.filter(({ kind, differences }) => kind !== "changed" || differences.length > 0)).toEqual([]);
-    const rotated = JSON.parse((await call(words, { TOKEN: "marlin" })).results) as PlanJson;
-    expect(rotated.changes).not.toEqual([]);
+    expect(changedSettings((await call(words, { TOKEN: "marlin" })).results)).not.toEqual([]);
   });
 });
 
@@ -178,7 +185,7 @@ test.each(["cluster-tree", "secrets-tar", "secrets-ansible", "clients-ansible"])
   "the upgrade of %s from 0.5.0 restarts the services",
   async (out) => {
     const { results } = await unpacked("0.5.0", out).call(["plan", out.replace(/-.*/, ".mesos"), "--from", out]);
-    expect(results).toMatch(/rolling restart of m\[1\.\.3\]/);
+    expect(results).toMatch(/zookeeper: rolling restart of (?:m|zk)\[1\.\.3\]/);
   },
 );
 

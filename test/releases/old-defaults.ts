@@ -1,0 +1,27 @@
+// Follows the changelog's upgrade step for keeping the defaults of 0.11.0, so that a plan shows only other differences.
+import { readFileSync, writeFileSync } from "node:fs";
+import type { PlanJson } from "../../src/operations/plan/output/plan-json.ts";
+
+const ofTarball = "user = root  environment { JMXLOCALONLY = unset }";
+
+const oldDefaults: Readonly<Record<string, string>> = {
+  ensemble: "snapshotSizeFactor = 0.33  forceSnapshotSync = false",
+  masters: 'log_dir = "/var/log/mesos"',
+  agents: 'log_dir = "/var/log/mesos"',
+  framework: "service { restart_delay = 1s }",
+};
+
+export function keepOldDefaults(clusterFile: string): void {
+  const text = readFileSync(clusterFile, "utf8")
+    .replaceAll(/^(ensemble|masters|agents|framework) (?:\S+ )?on \S+( \{)?/gm, (head, role: string, brace?: string) =>
+      brace === undefined ? `${head} { ${oldDefaults[role]} }` : `${head} ${oldDefaults[role]}`,
+    )
+    .replace("packaging = tarball", `$&  ${ofTarball}`);
+  writeFileSync(clusterFile, text);
+}
+
+/** The names of the settings that a plan changes. The files of every service change in any case, because of their headers. */
+export function changedSettings(planJson: string): readonly string[] {
+  const { changes } = JSON.parse(planJson) as PlanJson;
+  return changes.flatMap(({ kind, differences }) => (kind === "changed" ? differences.map(({ name }) => name) : kind));
+}
