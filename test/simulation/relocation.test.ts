@@ -118,7 +118,7 @@ passed, failed, stale = {"alive": True, "lastSuccess": "3"}, {"alive": False, "l
 marathon = Fake(service="marathon", is_agents=False, framework_name="marathon", members="m")
 def plan():
     groups = [Fake(service="agent", is_agents=True, members="ab"), *[marathon] * (case.answer is not None)]
-    return Fake(groups=groups, masters=Fake(members="", service="m"))
+    return Fake(groups=groups, masters=Fake(members="", service="m"), sync_seconds=0)
 host = Fake(name="m", master_state=master_state, apps=apps, run_locked=lambda _: None, checked=lambda *_: None)
 def check(run):
     relocation.check_apps(Fake(run=run, host=host, step=1))
