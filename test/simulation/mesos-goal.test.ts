@@ -115,7 +115,7 @@ from mesosc_rollout.base.store import MemoryStore
 def outcome(registered):
     clock = [0]
     controller = Fake(variable=lambda _: None, now=lambda: sum(clock), sleep=clock.append)
-    run = Run(Fake(plan=Fake(group=lambda _: Fake(backoff=0, silent_deadline=30))), MemoryStore(), controller, None, Scope())
+    run = Run(Fake(plan=Fake(group=lambda _: Fake(backoff=0, silent_deadline=30), sync_seconds=0)), MemoryStore(), controller, None, Scope())
     run.remaining_steps.put(Fake(steps=[Fake(group="", service="agent", hosts="ab", kind=Fake(restarts_in_place=True))]))
     run.done(0).put(Done(0, "a", ProbeResult("working", agent_id="A")), "a")
     master_state = lambda *_: MasterState(sum(clock), "m", 0, {"A": Agent("a", True, registered(sum(clock)), True)})
