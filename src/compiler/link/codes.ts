@@ -449,13 +449,12 @@ export const missingCluster = declareError<null>({
   bad: `
 node m[1..3] at 10.0.0.[1..3]
 ^^^^ no \`cluster\` in this file
-ensemble main on m[1..3]
-masters on m[1..3]`,
-  good: ["node", "cluster c\nnode"],
+ensemble main on m[1..3]`,
+  good: ["node", "cluster c { os = debian12 }\nnode"],
   complete: true,
   message: () => "missing `cluster` declaration",
   label: () => "no `cluster` in this file",
-  help: () => "add `cluster NAME`, or compile the file that includes this one",
+  help: () => "add `cluster NAME { os = … }`, or compile the file that includes this one",
 });
 
 export const myidRange = declare({

@@ -70,7 +70,7 @@ options:
         sources:
           - "apache/mesos@1.11.0: src/logging/logging.cpp; the bundled glog 0.4.0 has no log cleaner"
     outside:
-      - text: point tools that collect or delete log files to the new directory
+      - text: update the tools that collect or delete the agent's log files
         sources:
           - https://mesos.apache.org/documentation/latest/logging/
 

@@ -61,7 +61,10 @@ ensemble main on z[1..3] { packaging = tarball  user = zookeeper }
           message: unsafePackage,
           label: "no `version`",
           help: either(
-            [advise`use ${current}`, advise`accept the risk with ${assumed} in the cluster block`],
+            [
+              advise`use ${current}`,
+              advise`keep the package, and accept the risk, with ${assumed} in the cluster block`,
+            ],
             ";\nor ",
           ),
           fix,
