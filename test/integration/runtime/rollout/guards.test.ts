@@ -202,11 +202,9 @@ secret_digests=$'users 33\\npassword 22'; pack a main; bash /programs/a.sh compa
       "-C",
       folder,
     ]);
-    // With these settings, Marathon's files are identical to those of version 0.4.0.
+    // With Java 11, Marathon's private file differs from that of version 0.4.0 only in its header.
     const source = join(folder, "secrets.mesos");
-    const unchanged = "$& service { restart_delay = 20s }";
-    const withJava11 = readFileSync(source, "utf8").replace("debian12", "debian11");
-    writeFileSync(source, withJava11.replace(/framework marathon .*?\{/, unchanged));
+    writeFileSync(source, readFileSync(source, "utf8").replace("debian12", "debian11"));
     const compile = (out: string, TOKEN: string) =>
       mesosc(["compile", "secrets.mesos", "-o", out, "--format", "ansible"], {
         folder,
@@ -215,12 +213,12 @@ secret_digests=$'users 33\\npassword 22'; pack a main; bash /programs/a.sh compa
     await Promise.all([compile("same", "swordfish"), compile("other", "marlin")]);
     const steps = `cd /given; unchecked=True bash /given/secrets-ansible/m1/.services/marathon.sh change 'c 1' >/dev/null
 export unchecked=marathon
-eval "bash same/tasks/host.sh gather $(<same/m1/.services/gather)" | grep -E '^(same|record) marathon|^report marathon status'
+eval "bash same/tasks/host.sh gather $(<same/m1/.services/gather)" | grep -E '^(same|changed|record) marathon|^report marathon status'
 for each in same other; do bash $each/m1/.services/marathon.sh compare_secrets; done
 bash /given/other/m1/.services/marathon.sh change 'c 1' | grep status; grep -c marlin /etc/default/marathon
 echo 'TOKEN is marlin' | bash other/m1/.services/marathon.sh hide_secrets`;
     expect((await printedBy(steps, folder)).split("\n")).toEqual([
-      "same marathon",
+      "changed marathon",
       "record marathon c 1",
       "report marathon status working",
       "all-equal",
