@@ -350,7 +350,7 @@ EOF`;
     });
     expect(found.listed).toMatchObject({ name: "mesosc://master1/etc/mesos-master/work_dir", first: "/var/lib/mesos" });
     expect(found.origin).toContain("work_dir");
-    expect(found.lenses).toContain("3 nodes, 12 files each (last valid version)");
+    expect(found.lenses).toContain("3 nodes, 11 files each (last valid version)");
     expect(found.file).toMatchObject({
       ...scratch,
       name: "mesosc://master1/etc/mesos-master/quorum",

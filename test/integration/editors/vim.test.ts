@@ -84,7 +84,7 @@ let g:found = map(filter(getqflist(), 'v:val.valid'), '[bufname(v:val.bufnr), v:
   test(":make lists a notice at its location", () => {
     const folder = temporaryFolder({
       "cluster.mesos":
-        "cluster c { os = debian12 }\nnode z[1..3] at 10.0.0.[1..3]\nensemble main on z* { packaging = tarball  version = 3.9.7 }\n",
+        "cluster c { os = debian12 }\nnode z[1..3] at 10.0.0.[1..3]\nensemble main on z* { packaging = tarball  version = 3.9.7  autopurge.purgeInterval = 0 }\n",
     });
     const script = `edit cluster.mesos
 compiler mesosc

@@ -1,5 +1,5 @@
 // The package that `npm pack` writes installs and runs offline, and includes the licenses of its bundled code.
-import { copyFileSync, cpSync, existsSync, readdirSync, readFileSync } from "node:fs";
+import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import { validComponents } from "../../helpers/bill-of-materials.ts";
@@ -60,8 +60,11 @@ test("the package runs offline, has its licenses, and supports code written for 
   }
 
   const sources = ["fdad47d", "dbf0407"].map((release) => join(folder, `${release}.ts`));
-  for (const source of sources)
-    copyFileSync(join(root, "fixtures/released", basename(source, ".ts"), "library.ts"), source);
+  for (const source of sources) {
+    const program = readFileSync(join(root, "fixtures/released", basename(source, ".ts"), "library.ts"), "utf8");
+    // The code is unchanged, but its cluster file follows the upgrade steps, which require the version of Mesos.
+    writeFileSync(source, program.replace("{ os = debian12 }", "{ os = debian12  versions { mesos = 1.11.0 } }"));
+  }
   const flags = ["--strict", "--module", "nodenext", "--target", "es2022", "--lib", "es2022"];
   // These programs were written for TypeScript 5. It checks mesosc's declarations, but not its default library.
   flags.push("--skipDefaultLibCheck");

@@ -35,7 +35,6 @@ test("the extension starts the bundled mesosc and shows the diagnostics of `chec
     expect.stringContaining("ZooKeeper 3.4.6 reached its end of life"),
     expect.stringContaining("ZooKeeper 3.4.6 has critical security advisories"),
     expect.stringContaining("Mesos 0.23.0 reached its end of life"),
-    expect.stringContaining("nothing deletes the old log files"),
     expect.stringContaining("can run or kill tasks"),
     expect.stringContaining("framework chronos runs only on master1"),
   ]);

@@ -99,7 +99,7 @@ test.skipIf(!canQueryDocker).each(["docker", "podman"])(
     expect(results).toMatch(/ids += \{ z7: 7 \}/);
     expect(results).toMatch(/dataDir += "\/srv\/zk"/);
     expect(results).toMatch(/dataLogDir += "\/big\/volumes\/logs\/_data"/);
-    expect(results).toMatch(/environment \{ TEAM = "search and ads" \}/);
+    expect(results).toMatch(/environment \{ JMXLOCALONLY = unset {2}TEAM = "search and ads" \}/);
     expect(results).not.toMatch(/ZOO_PORT/);
     expect(messages).toContain("process 4242: mesosc starts ZooKeeper without --publish=2182:2181/tcp");
     expect(messages).not.toContain("didn't respond");

@@ -7,7 +7,15 @@ import { afterAll, describe, expect, it } from "vitest";
 import { canQuote } from "../../../../src/compiler/generate/quote.ts";
 import type { Service } from "../../../../src/compiler/generate/tree.ts";
 import { hostileText } from "../../../helpers/hostile-text.ts";
-import { aService, definition, initNamed, platformsWith, rendered, sysvLibrary } from "../../../helpers/init.ts";
+import {
+  aService,
+  definition,
+  initNamed,
+  logLibrary,
+  platformsWith,
+  rendered,
+  sysvLibrary,
+} from "../../../helpers/init.ts";
 import { run } from "../../../helpers/installed.ts";
 import { runs } from "../../../helpers/fuzz.ts";
 import { lacks } from "../../../helpers/needs.ts";
@@ -124,12 +132,13 @@ describe.skipIf(lacks("shellcheck"))("shellcheck", () => {
 
 describe.skipIf(lacks("dash"))("an upstart job", () => {
   const program = written("program.sh", `printf '%s\\0' "$$" "$A" "$(id -un)" "$(id -Gn)" "$(pwd)" "$@"\n`);
+  const library = written("log.sh", logLibrary);
 
   function mainScript(service: Service): string {
     const job = definition("upstart", "ubuntu14.04", service);
     const [first] = scriptsOf(job);
     expect(first?.[0]).toBe("script");
-    return first?.[1] ?? "";
+    return (first?.[1] ?? "").replace("/etc/mesosc/lib/log.sh /var/log/upstart", `${library} ${folder}`);
   }
 
   it.each(["dash", "bash"])("passes exactly its values, in the same process that upstart started (%s)", (shell) => {

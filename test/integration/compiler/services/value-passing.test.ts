@@ -119,7 +119,7 @@ function clusterFileOf(each: Case, given: readonly Assignment[]): ClusterFile {
   const { mesos, marathon, chronos, instances } = each;
   const named = (name: string): string => (instances === undefined ? "" : name);
   const roles: Readonly<Record<ServiceName, string>> = {
-    zookeeper: "ensemble main on m1 { packaging = tarball",
+    zookeeper: "ensemble main on m1 { packaging = tarball  user = zookeeper",
     "mesos-master": `masters on m1 { packaging = ${mesos[0]}`,
     "mesos-agent": `agents${named(" a")} on m1 { packaging = ${mesos[0]}  work_dir = "/var/lib/agent"`,
     marathon: `framework marathon${named(" as b")} on m1 { packaging = ${marathon[0]}`,

@@ -21,7 +21,13 @@ const tarball = 'packaging = tarball  prefix = "/opt/zk"';
 test.skipIf(lacks("namespaces", "java", "zookeeper")).each([
   ["Debian's package writes no heap dump", "", "/usr/share/zookeeper", "", ""],
   ["a tarball writes no heap dump", tarball, "/opt/zk", "", ""],
-  ["a heap dump goes to the path in the cluster file", tarball, "/opt/zk", ', "-XX:HeapDumpPath=/srv"', "srv\n"],
+  [
+    "a heap dump goes to the path in the cluster file",
+    `${tarball}  user = zookeeper`,
+    "/opt/zk",
+    ', "-XX:HeapDumpPath=/srv"',
+    "srv\n",
+  ],
 ])("%s", async (_, settings, prefix, option, dumps) => {
   const text = `cluster c { os = debian12 }
 node m1 at 127.0.0.1
