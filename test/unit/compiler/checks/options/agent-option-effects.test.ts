@@ -131,7 +131,7 @@ test.each([
   ['frameworks_home = "/srv/frameworks"', "move the files that tasks fetch by a relative path"],
   ["switch_user = false", "new tasks run as a different user"],
   ["on a1 { advertise_ip = 10.0.9.9 }", "executors connect to it"],
-  ['log_dir = "/srv/log"', "point tools that collect or delete log files to the new directory"],
+  ['log_dir = "/srv/log"', "update the tools that collect or delete the agent's log files"],
   [
     `${tls}  authenticate_http_readonly = true`,
     "provide credentials to monitoring tools and to users who browse sandboxes in the web interface",
