@@ -22,8 +22,7 @@ const isInstalled = !lacks("chromium", "vscode");
 const clusters = {
   "error.mesos": walkthrough.replace("  work_dir", "  quorum = 1\n  work_dir"),
   "options.mesos": walkthrough,
-  // With one more option, only the masters have 12 files.
-  "files.mesos": walkthrough.replace("  work_dir", "  registry_fetch_timeout = 2m\n  work_dir"),
+  "files.mesos": walkthrough,
   "empty.mesos": "",
   "typing.mesos": walkthrough,
   "picture.mesos": walkthrough,
@@ -287,7 +286,7 @@ masters on m*`);
 
   it("shows the files of a role, and where each line came from", async () => {
     await openCluster("files.mesos");
-    await until(item("quorum"), () => page.getByText("3 nodes, 12 files each").click());
+    await until(item("quorum"), () => page.getByText("3 nodes, 10 files each").click());
     await until(page.getByText("a majority of 3 masters"), () => item("quorum").click());
     // The cursor is in the file.
     await until(page.getByRole("tab", { name: "files.mesos" }).nth(1), () => press("F12"));
