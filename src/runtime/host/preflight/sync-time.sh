@@ -9,10 +9,10 @@
 # snapshot with the later logs as the greatest. If only the greatest size takes too long, the outcome is unknown.
 test_sync_time() {
   local bytes znodes least most
+  # A snapshot has 76 bytes for each znode, besides its path and its data.
   read -r bytes znodes < <(ask_server "$1" "$2" "$3" mntr | awk '
     $1 == "zk_approximate_data_size" { bytes = $2 }
     $1 == "zk_znode_count" { znodes = $2 }
-    # A snapshot has 76 bytes for each znode, besides its path and its data.
     END { if (bytes != "" && znodes != "") printf "%.0f %.0f\n", bytes + 76 * znodes, znodes }')
   if [ -n "$bytes" ]; then
     least=$bytes most=$bytes
