@@ -27,7 +27,7 @@ const cluster = (
 node m[1..3] at 10.0.0.[1..3]
 node s1 at 10.0.1.1
 ensemble main on m[1..3] {
-  packaging = tarball
+  packaging = tarball  user = zookeeper
   ssl.keyStore.location = "/etc/keys.jks"  ssl.keyStore.password = secret("env:KEYSTORE")
   environment { TOKEN = secret("env:ZKENV") }
 }

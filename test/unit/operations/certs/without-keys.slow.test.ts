@@ -45,7 +45,10 @@ async function planOf(project: Project, flags: string, name: string): Promise<ob
 const edits: Readonly<Record<string, readonly [from: string | RegExp, to: string, certs?: string]>> = {
   "a heap": ["1GB", "2GB"],
   "two more servers": [/1\.\.3/g, "1..5"],
-  "a replaced server": [/1\.\.3/g, "1,2,4"],
+  "a replaced server": [
+    /z\[1\.\.3[^{]*\{/,
+    "z[1,2,4] at 127.9.9.[1,2,4]\nensemble main on z* { ids = { z1: 1, z2: 2, z4: 3 } ",
+  ],
   "another client": [/$/, "client solr at 127.9.8.3 { zk = main/solr }"],
   "a renewal": ["", "", "certs --renew z2"],
   "a new CA": ["", "", "certs --new-ca"],

@@ -187,7 +187,7 @@ test.each<readonly [what: string, files: Files, output: string | RegExp]>([
   ],
   ["a property of the log library", java("-Dlog4j2.formatMsgNoLookups=true"), "formatMsgNoLookups"],
   ["a custom library path", java("-Djava.library.path=/opt/native"), "/opt/native"],
-  ["local-only JMX", java("-Dcom.sun.management.jmxremote.local.only=true"), "JMXLOCALONLY = true"],
+  ["remote JMX", java("-Dcom.sun.management.jmxremote.local.only=false"), "JMXLOCALONLY = unset"],
   [
     "a log configuration as a short URL",
     { ...java("-Dlog4j.configuration=file:/etc/own.properties"), "/etc/own.properties": "log4j.rootLogger=WARN\n" },
@@ -265,6 +265,12 @@ test.each<readonly [what: string, files: Files, output: string | RegExp]>([
 ])("import reports %s", async (_, files, output) => {
   // The alignment depends on the other settings.
   expect((await importOf(files)).replaceAll(/ +=/g, " =")).toMatch(output);
+});
+
+test("local-only JMX is the default, so it needs no setting", async () => {
+  const output = await importOf(java("-Dcom.sun.management.jmxremote.local.only=true"));
+  expect(output).not.toMatch(/JMXLOCALONLY|jmxremote/);
+  expect(output).toMatch(/zookeeper +identical/);
 });
 
 test("a URL with a password has the servers of the ensemble", async () => {
