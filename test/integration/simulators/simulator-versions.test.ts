@@ -112,7 +112,7 @@ test.for(mesosCases)("Mesos %s from %s", async ([version, packaging]) => {
     { mesos: version },
     packaging,
     `masters on m1 {
-      zk_session_timeout = 20s  cluster = "the big one"  quiet = true
+      zk_session_timeout = 20s  cluster = "the big one"  quiet = true  log_dir = "/var/log/mesos"
       recovery_${isFrom(version, "1.0.0") ? "agent" : "slave"}_removal_limit = "50%"
       ${isFrom(version, "0.20.0") ? "acls = { permissive: false }" : ""}
     }
