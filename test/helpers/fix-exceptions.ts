@@ -84,6 +84,7 @@ export const fixExceptions: Readonly<Record<string, readonly FixException[]>> = 
     "dns-invalid",
     "field-missing",
     "file-missing",
+    "group-secret",
     "include-not-found",
     "installation-invalid",
     "limit-exceeded",

@@ -30,8 +30,8 @@ ensemble main on z[1..3]`,
     }
     for (const role of cluster.roles) yield* booleanPrograms(role, cluster, "run");
     for (const { addresses } of cluster.clients) for (const address of addresses) yield* checkAddress(address);
-    for (const { option, text, secret, valueSpan: span } of settingsIn(cluster)) {
-      if (span === undefined || secret !== undefined) continue;
+    for (const { option, value, text, secret, valueSpan: span } of settingsIn(cluster)) {
+      if (span === undefined || secret !== undefined || value.kind === "content") continue;
       if (["host", "ip", "ipv4"].includes(option.type)) yield* checkAddress({ text, span });
       else if (option.type === "path") yield* checkPath(text, span);
       else if (directives.get(option.name)?.isPathList === true) yield* checkPathList(option.name, text, span);

@@ -53,7 +53,7 @@ export function unreadFiles(
     const unreadPaths = all.filter((path) => !files.seen.has(path) && !isNamed(path, daemons));
     if (unreadPaths.length === 0) continue;
     const withUserSettings = unreadPaths.filter((path) => !hasNoUserSettings(path, untracked, targets));
-    if (unreadPaths.length === all.length) {
+    if (unreadPaths.length === all.length && !all.some((path) => isNamedByLayout(path, daemons))) {
       if (withUserSettings.length > 0) unread.push({ path: directory, reason: unreadDirectory });
       continue;
     }
@@ -105,6 +105,13 @@ function withoutStartScript(path: string, files: NodeFiles): string {
 /** Whether a daemon's argument references the file, which then stays in use: `-Dcom.sun.management.jmxremote.password.file=…`. */
 function isNamed(path: string, daemons: readonly DaemonArguments[]): boolean {
   return daemons.some(({ jvm, environment }) => [...jvm, ...environment.values()].some((text) => text.includes(path)));
+}
+
+/** Whether a variable of the generated service references the file, as `KAFKA_LOG4J_OPTS` does. */
+function isNamedByLayout(path: string, daemons: readonly DaemonArguments[]): boolean {
+  return daemons.some(({ layout, service }) =>
+    Object.values(layout.service?.environment ?? {}).some((text) => text.replace("{service}", service).endsWith(path)),
+  );
 }
 
 /**
