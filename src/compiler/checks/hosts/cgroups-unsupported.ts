@@ -67,7 +67,7 @@ agents on a[1..2] {
           help: remedies(
             cluster,
             limit,
-            member,
+            [member, ...group.slice(1)],
             setting && (isList ? withoutWords(member, setting, words) : removal(role, key)),
           ),
         };
@@ -116,7 +116,7 @@ function enablesIncompleteSetting(member: Member, list: Setting, items: readonly
 /** What a member needs in order to run with the cgroups of its host. Undefined if it already does. */
 export function cgroupsAdvice(cluster: Cluster, member: Member): Advice | undefined {
   const limit = member.role.target.cgroups.find((each) => isLimited(each, member));
-  return limit && remedies(cluster, limit, member, undefined);
+  return limit && remedies(cluster, limit, [member], undefined);
 }
 
 /** Whether the daemon supports the cgroups of its host, with the member's options. */
@@ -128,16 +128,17 @@ export function supportsCgroups(member: Member): boolean {
 function remedies(
   cluster: Cluster,
   limit: CgroupsLimit,
-  member: Member,
+  members: readonly [Member, ...Member[]],
   remove: Advice | undefined,
 ): Advice | undefined {
+  const [member] = members;
   const version = suggestVersion(cluster, member, (each) => works(limit, each));
   const boot = otherCgroups(limit, member);
   // Only a cluster file has the setting `cgroups`.
   const declare =
     boot && !existingFilesAt(member.role) ? advise` and set ${assignment(clusterOwner, "cgroups", boot.cgroups)}` : "";
   const needsNewerSystem = boot === undefined && works(limit, { ...member, node: { ...member.node, cgroups: "v2" } });
-  const system = needsNewerSystem ? suggestSystem(cluster, [member], ({ cgroups }) => cgroups === "v2") : undefined;
+  const system = needsNewerSystem ? suggestSystem(cluster, members, ({ cgroups }) => cgroups === "v2") : undefined;
   return either([
     version && advise`use version ${version}`,
     needsNewerSystem && advise`move to an operating system with cgroups v2${system && advise`, such as ${system}`}`,

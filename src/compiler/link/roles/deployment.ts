@@ -10,6 +10,7 @@ import { compareVersions, entryForVersion, inVersionRange, seriesOf, type Versio
 import {
   advise,
   assignment,
+  assignments,
   clusterOwner,
   either,
   newValue,
@@ -297,13 +298,24 @@ function mayBeInstalled(version: Version, service: Service): boolean {
   return service.node.node.platform.like !== undefined || hasOwnSource(version, service);
 }
 
-/** Reads as "install 3.9.7 yourself and set `packaging = tarball`". Undefined if the version can't run on the node. */
-function adviseInstalling(version: Version, packaging: string, { owner, target, node }: Service): Advice | undefined {
+/**
+ * Reads as "install 3.9.7 yourself and set `packaging = tarball  user = zookeeper`". Undefined if
+ * the version can't run on the node.
+ */
+function adviseInstalling(version: Version, packaging: string, service: Service): Advice | undefined {
+  const { owner, target, node } = service;
   const { platform, address } = node.node;
   const instead = packagingsIn(target, dataVersion(target, version), platform).find((name) => name !== packaging);
   const lacksIPv6 = target.traits["splits-addresses-at-colons"]?.some((range) => inVersionRange(range, version));
   if (instead === undefined || (lacksIPv6 === true && address?.kind === "ipv6")) return undefined;
-  return advise`install ${version} yourself and set ${assignment(owner, "packaging", instead)}`;
+  // Without a package, some settings require `user`, and those aren't linked yet. The service keeps the package's user.
+  const user =
+    explicitValue("user", service) === undefined ? target.packagings[packaging]?.[0]?.service.user : undefined;
+  const settings = assignments(owner, [
+    ["packaging", instead],
+    ...(user === undefined ? [] : [["user", user] as const]),
+  ]);
+  return advise`install ${version} yourself and set ${settings}`;
 }
 
 /** Whether `software` installs this version: a pinned package, one from another suite, or whatever a command installs. */

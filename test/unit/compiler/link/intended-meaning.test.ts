@@ -50,13 +50,13 @@ test("a series that isn't packaged gets one error, whose help has the packaging"
   const source = completeCluster(ensemble("version = 3.9"));
   expect(diagnosticsOf(source).map(({ code, fix }) => [code.code, fix])).toEqual([["not-in-enum", undefined]]);
   expect(help("not-in-enum", source)).toBe(
-    "install 3.9.7 yourself and set `packaging = tarball` and `version = 3.9.7`\nor set `version = 3.8.0`, which debian12 packages",
+    "install 3.9.7 yourself and set `packaging = tarball  user = zookeeper` and `version = 3.9.7`\nor set `version = 3.8.0`, which debian12 packages",
   );
 });
 
 test.each([
-  ["3.9.7", "install 3.9.7 yourself and set `packaging = tarball`, or use 3.8.0"],
-  ["3.4.14", "use 3.8.0, or install 3.4.14 yourself and set `packaging = tarball`"],
+  ["3.9.7", "install 3.9.7 yourself and set `packaging = tarball  user = zookeeper`, or use 3.8.0"],
+  ["3.4.14", "use 3.8.0, or install 3.4.14 yourself and set `packaging = tarball  user = zookeeper`"],
 ])("the first advice for an unpackaged %s is the newer version", (version, advice) => {
   expect(help("release-unpackaged", versions(`zookeeper = ${version}`))).toBe(advice);
 });
