@@ -1,5 +1,4 @@
 // Advice for a member that is derived from its target: a version to use, an option to set, or the target's own help.
-import { firstOfEach } from "../../support/group-by.ts";
 import { listOf, type Condition } from "../catalog/condition.ts";
 import { inVersionRange, type Version } from "../catalog/version.ts";
 import {
@@ -22,7 +21,7 @@ import { versionConflicts } from "./mesos/version-conflicts.ts";
 import { existingFilesAt, settingsIn, spell } from "../diagnostics/spell.ts";
 import { formatList } from "../diagnostics/wording.ts";
 import { roleTitle } from "../model/role-title.ts";
-import { serviceUser, specialNeedOf } from "../model/service-user.ts";
+import { serviceUser } from "../model/service-user.ts";
 import type { Platform } from "../targets/target.ts";
 
 interface Wording {
@@ -82,16 +81,14 @@ function suggestPackaging(role: Role, affected: readonly Member[], version: Vers
   if (memberWithoutPackage === undefined) return undefined;
   const packaging = Object.keys(role.target.packagings).find((name) => provides(name, version, memberWithoutPackage));
   if (packaging === undefined) return undefined;
-  const setPackaging = onEach(listRoles(affected), (each) => assignment(each, "packaging", packaging));
-  // If the new packaging has no default for a service's user, the service keeps its current one.
-  const users = affected.flatMap((member) => {
-    const layout = layoutOf(member);
-    if (layout === undefined || specialNeedOf({ ...withRelease(member, version), packaging }) === undefined) return [];
-    return { owner: member.role, user: serviceUser(member, layout) };
-  });
-  if (users.length === 0) return setPackaging;
-  const perRole = firstOfEach(users, ({ owner }) => owner.name);
-  return together([setPackaging, onEach(perRole, ({ owner, user }) => assignment(owner, "user", user))]);
+  // A packaging that creates its user requires `user` for some settings, which the current version may have rejected. So the
+  // service keeps its current user.
+  const layout = layoutOf(memberWithoutPackage);
+  const next = layoutOf({ ...withRelease(memberWithoutPackage, version), packaging });
+  const keepsUser =
+    layout !== undefined && memberWithoutPackage.user === undefined && next?.service.createsUser === true;
+  const user = keepsUser ? [["user", serviceUser(memberWithoutPackage, layout)] as const] : [];
+  return onEach(listRoles(affected), (each) => assignments(each, [["packaging", packaging], ...user]));
 }
 
 /** The version of Mesos that a framework requires at `version`, if it would conflict with the current masters. */

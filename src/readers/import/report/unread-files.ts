@@ -110,7 +110,7 @@ function isNamed(path: string, daemons: readonly DaemonArguments[]): boolean {
 /** Whether a variable of the generated service references the file, as `KAFKA_LOG4J_OPTS` does. */
 function isNamedByLayout(path: string, daemons: readonly DaemonArguments[]): boolean {
   return daemons.some(({ layout, service }) =>
-    Object.values(layout.service?.environment ?? {}).some((text) => text.replace("{service}", service).endsWith(path)),
+    Object.values(layout.service.environment ?? {}).some((text) => text.replace("{service}", service).endsWith(path)),
   );
 }
 

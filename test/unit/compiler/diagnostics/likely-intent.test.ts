@@ -46,7 +46,7 @@ test.each([
   ["`initLimit = 30s`", ensemble("initLimit = 30000")],
   ["set `version = 3.8.4`", ensemble("packaging = confluent  version = 7.6.1")],
   ["kafka 2.8.1 includes ZooKeeper 3.5.9", ensemble("packaging = kafka  version = 2.8.1")],
-  ["with `packaging = tarball`", ensemble("tls = true", "", "ubuntu22.04")],
+  ["with `packaging = tarball  user = zookeeper`", ensemble("tls = true", "", "ubuntu22.04")],
   ["`on m* except monitor1`", mesos("node monitor1 at 10.0.1.1\nagents on m*")],
   ["let m5 vote", ensemble("observers = m5", "node m[4..5] at 10.0.1.[4..5]")],
   ["`framework marathon as batch`", mesos("agents on m*\nframework batch as marathon on m*")],
