@@ -88,6 +88,7 @@ mesosc generates one JAAS file from these three sections, so they can't be combi
 cluster c { os = debian12 }
 node zk[1..3] at zk[1..3].example.com
 ensemble main on zk* {
+  user = zookeeper
   peer_users { quorum = secret("env:QUORUM_PASSWORD") }
   kerberos {
   ^^^^^^^^ conflicts with \`peer_users\`
