@@ -60,7 +60,7 @@ describe.skipIf(lacks(...rollouts))("a corrupt log", () => {
 
   it("is repaired by the command that `status` prints, without lost writes", async () => {
     const { output } = await mesosc("status prod.mesos --ssh");
-    const [, flag] = /corrupt.*`mesosc apply (--set resync=\S+)`/.exec(output) ?? [];
+    const [, flag] = /corrupt data:[^`]*`mesosc apply (--set resync=\S+)`/.exec(output) ?? [];
     assert.isDefined(flag, "status names no repair");
     assertSucceeded(await run.checkout.rollOut(file, flag), "the resync");
     expect((await mesosc("status prod.mesos --ssh")).output).not.toContain("resync=");
