@@ -219,7 +219,7 @@ const areaParts: readonly Part[] = [
     name: "security",
     contents: "authentication, secrets and the firewall",
     area: [
-      "src/compiler/{generate/firewall.ts,model/clients/**,model/commands/**,model/network/**}",
+      "src/compiler/{generate/firewall*.ts,model/clients/**,model/commands/**,model/network/**}",
       "src/operations/{clients,plan/clients,plan/strategy}/**",
       "targets/zookeeper/options/**",
       `${treeScripts}/firewall/**`,
