@@ -73,6 +73,7 @@ export { default as valueRefused } from "./mesos/value-refused.ts";
 export { default as addressDuplicate } from "./network/address-duplicate.ts";
 export { default as addressLoopback } from "./network/address-loopback.ts";
 export { default as firewallJmx } from "./network/firewall-jmx.ts";
+export { default as firewallMissing } from "./network/firewall-missing.ts";
 export { default as firewallNoClients } from "./network/firewall-no-clients.ts";
 export { default as firewallSource } from "./network/firewall-source.ts";
 export { default as firewallUnsupported } from "./network/firewall-unsupported.ts";

@@ -93,8 +93,10 @@ export interface Node {
   readonly lacksOs?: true | undefined;
   /** The cgroups version that the host boots with; undefined if it is unknown. */
   readonly cgroups: Cgroups | undefined;
-  /** Undefined for `firewall = none`, the default. The span is the setting's value. */
+  /** Undefined for `firewall = none`, and if no block sets it. The span is the setting's value. */
   readonly firewall?: { readonly kind: "nftables"; readonly span: Span } | undefined;
+  /** Set if neither the node nor the cluster has `firewall`. */
+  readonly lacksFirewall?: true | undefined;
   /** `source_addresses`: additional addresses and networks that the node connects from. */
   readonly sourceAddresses?: readonly Address[] | undefined;
   /** Custom settings in the node's block (`rack`, `zone`), for `${node.rack}`. */

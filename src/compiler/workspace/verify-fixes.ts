@@ -12,12 +12,13 @@ import { lastBefore, spanText, type Span } from "../text/source.ts";
 export const maxVerifications = 50;
 
 /**
- * The diagnostics of an analysis, including the allowed ones, with only the fixes that were verified, and without the alternatives,
- * which only editors offer.
+ * The diagnostics of an analysis, including the allowed ones, with only the fixes that were verified, and without the alternatives
+ * and the unfinished fixes, which only editors offer.
  */
 export function keepVerifiedFixes(analysis: Analysis): readonly Diagnostic[] {
   const diagnostics = listDiagnostics(analysis);
-  const candidates = new Set(diagnostics.filter(({ fix }) => fix !== undefined).slice(0, maxVerifications));
+  const fixable = diagnostics.filter(({ fix }) => fix !== undefined && fix.isUnfinished !== true);
+  const candidates = new Set(fixable.slice(0, maxVerifications));
   return diagnostics.map((diagnostic) => {
     const { fix } = diagnostic;
     const isVerified = fix !== undefined && candidates.has(diagnostic) && verifyFix(analysis, diagnostic, fix);

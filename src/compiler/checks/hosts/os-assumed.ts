@@ -16,11 +16,11 @@ export default declareCheck({
 
 Set \`os\` in the cluster block, and in the block of each node that differs. \`mesosc explain os\` lists the names. If the cluster was deployed without \`os\`, its files are those for Debian 12, and the quick fix keeps them. The commands that you may need in an outage, such as \`status\`, \`restart\` and \`restore\`, work in spite of this error.`,
   bad: `
-cluster c
+cluster c { firewall = none }
         ^ no \`os\`
 node z[1..3] at 10.0.0.[1..3]
 ensemble main on z[1..3]`,
-  good: ["cluster c", "cluster c { os = debian12 }"],
+  good: ["firewall = none", "os = debian12  firewall = none"],
   complete: true,
   *run(cluster) {
     // No files are generated for a node without a role, such as the host of a client.

@@ -29,7 +29,7 @@ ZooKeeper 3.4 can lose acknowledged writes, and has no setting that prevents it.
 
 If the cluster was deployed without a version, the quick fix writes the one that its files were generated for, so that nothing changes. The commands that you may need in an outage, such as \`status\`, \`restart\` and \`restore\`, work in spite of this error.`,
   bad: `
-cluster c { os = debian12 }
+cluster c { os = debian12  firewall = none }
 node z[1..3] at 10.0.0.[1..3]
 ensemble main on z[1..3] { packaging = tarball  user = zookeeper }
                                        ^^^^^^^ no \`version\``,

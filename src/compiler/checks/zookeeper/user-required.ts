@@ -18,7 +18,7 @@ The service changes nothing else, so there is no default if the server needs mor
 
 Set \`user = zookeeper\` if that user has the access that the server needs; \`mesosc preflight\` tests the files. Otherwise, set \`user = root\`, as the quick fix does. Commands that deploy nothing, such as \`status\`, assume root in spite of this error.`,
   bad: `
-cluster c { os = debian12 }
+cluster c { os = debian12  firewall = none }
 node z[1..3] at 10.0.0.[1..3]
 ensemble main on z[1..3] { packaging = tarball  version = 3.9.7  prefix = "/root/zookeeper" }
 ^^^^^^^^^^^^^ no \`user\``,

@@ -3,12 +3,10 @@
 import { plainText, type Datum } from "../../catalog/datum.ts";
 import { rejectValue } from "../../catalog/types/text.ts";
 import type { Report } from "../../catalog/value-type.ts";
-import { diagnose } from "../../diagnostics/code.ts";
 import { nearest } from "../../diagnostics/nearest.ts";
 import { memoize } from "../../../support/memoize.ts";
 import type { Address, Node } from "../../model/cluster.ts";
 import { addressKind } from "../../model/network/connection-sources.ts";
-import { labelUnused } from "../codes.ts";
 import type { Block, Entry } from "../values/blocks.ts";
 import { languageOption } from "../values/language-settings.ts";
 import type { NodeView } from "../values/node-view.ts";
@@ -16,7 +14,7 @@ import { readSetting } from "../values/read-setting.ts";
 import type { Resolver } from "../values/resolve.ts";
 import { readNetwork } from "./networks.ts";
 
-export type NodeFirewall = Pick<Node, "firewall" | "sourceAddresses">;
+export type NodeFirewall = Pick<Node, "firewall" | "lacksFirewall" | "sourceAddresses">;
 
 interface FirewallContext {
   readonly resolver: Resolver;
@@ -29,38 +27,32 @@ interface FirewallContext {
 export const firewallSettings: readonly string[] = ["firewall", "source_addresses"];
 
 /**
- * The two settings are enabled if the cluster block has one of them, or if the file declares a client. Otherwise, both are labels
- * in a node's block. Once they are enabled, `source_addresses` is always a setting, but a node's `firewall = ufw` can still be a
- * label.
+ * A node's `firewall = ufw` is a label if the file refers to it, or if the cluster block has no `firewall` for it to override. Its
+ * `source_addresses` is a label until the file says something about who may connect.
  */
 export function createFirewallReader(
   cluster: Block,
   context: FirewallContext,
 ): (block: Block, view: NodeView) => NodeFirewall {
   const { resolver, report, hasClients, uses } = context;
-  const isEnabled = hasClients || firewallSettings.some((key) => cluster.settings.has(key));
   const isLabel = (entry: Entry, view: NodeView): boolean => {
     const datum = resolver.datum(entry.value, view);
     const text = (datum && plainText(datum)) ?? "";
-    // A valid value is the setting, even if the file also refers to it.
-    if (isEnabled && (text === "nftables" || text === "none")) return false;
+    if (text === "nftables" || text === "none") return false;
     if (uses.has("node.firewall")) return true;
-    // The node overrides the cluster's setting, so an invalid value is an error.
-    if (cluster.settings.has("firewall")) return false;
-    if (text === "nftables") report(diagnose(labelUnused, entry.keySpan, onlyLabel));
     // A misspelling such as `nftable` counts as the setting, so that it is rejected instead of ignored.
-    return !isEnabled || nearest(text, ["nftables"]) === undefined;
+    return !cluster.settings.has("firewall") && nearest(text, ["nftables"]) === undefined;
   };
   const read = (block: Block, view: NodeView): NodeFirewall => {
     const own = block.settings.get("firewall");
     const entry = own === undefined || isLabel(own, view) ? cluster.settings.get("firewall") : own;
-    // This test must come after `isLabel`, which warns about a `firewall = nftables` that has no effect.
-    if (!isEnabled) return {};
+    if (entry === undefined && !hasClients && !cluster.settings.has("source_addresses")) return { lacksFirewall: true };
     const kind = entry && readSetting(entry, languageOption("firewall"), view, context)?.text;
     const sources = block.settings.get("source_addresses") ?? cluster.settings.get("source_addresses");
     const datum = sources && resolver.datum(sources.value, view);
     return {
       firewall: entry !== undefined && kind === "nftables" ? { kind, span: entry.value.span } : undefined,
+      lacksFirewall: entry === undefined || undefined,
       sourceAddresses:
         datum && (datum.kind === "list" ? datum.items : [datum]).flatMap((item) => readSource(item, report) ?? []),
     };
@@ -75,12 +67,6 @@ export function createFirewallReader(
   });
   return (block, view) => readerOf(block)(view);
 }
-
-const onlyLabel = {
-  message: "`firewall` has no effect in a node block while the file declares no client",
-  label: "only a label",
-  help: "to enable the firewall, declare who may connect: `client NAME at ADDRESSES`",
-};
 
 function readSource(datum: Datum, report: Report): Address | undefined {
   const text = plainText(datum) ?? "";

@@ -162,7 +162,7 @@ function makeNode(
   };
   // `lacksOs`: no block sets `os`, so the default applies. `isAssumed`: `os` was rejected, and `platform` is only a stand-in.
   const { platform, lacksOs, isAssumed, cgroups } = context.platformOf(block, view);
-  const { firewall, sourceAddresses } = context.firewallOf(block, view);
+  const { firewall, lacksFirewall, sourceAddresses } = context.firewallOf(block, view);
   const others = [...(address === invalid ? ["address"] : []), ...(isAssumed ? ["os"] : [])];
   return {
     node: {
@@ -173,6 +173,7 @@ function makeNode(
       lacksOs,
       cgroups,
       firewall,
+      lacksFirewall,
       sourceAddresses,
       settings,
     },

@@ -1,0 +1,78 @@
+// firewall-missing: a cluster file that doesn't say who may connect.
+import { advise, assignment, clusterOwner, either } from "../../diagnostics/advice.ts";
+import type { Fix } from "../../diagnostics/code.ts";
+import { formatList } from "../../diagnostics/wording.ts";
+import type { Cluster, Member, Role } from "../../model/cluster.ts";
+import { roleTitle } from "../../model/role-title.ts";
+import { declareCheck } from "../check.ts";
+import { addClusterSetting } from "../fixes.ts";
+import { firewallAdvice } from "./firewall-advice.ts";
+
+export default declareCheck({
+  code: "firewall-missing",
+  severity: "error",
+  isAssumption: true,
+  rank: "security",
+  // Only a cluster file declares the firewall.
+  existingFiles: false,
+  title: "cluster that doesn't say who may connect",
+  why: `By default, ZooKeeper and Mesos accept every connection. Anyone who can reach ZooKeeper can read and change all of its data, and anyone who can reach Mesos can run commands as root on the agents. A firewall prevents that, but it also blocks every client that isn't declared. Neither choice is safe for every cluster, so \`firewall\` has no default.
+
+Set \`firewall = nftables\` in the cluster block, and declare the clients. If something else restricts the ports, such as a security group or your own rules, set \`firewall = none\`. A node's block can override either value.
+
+If the cluster was deployed without \`firewall\`, \`firewall = none\` changes no file on its hosts. The commands that you may need in an outage, such as \`status\`, \`restart\` and \`restore\`, work in spite of this error.`,
+  bad: `
+cluster c { os = debian12 }
+        ^ no \`firewall\`
+node z[1..3] at 10.0.0.[1..3]
+ensemble main on z[1..3]
+client kafka at 10.30.0.0/24`,
+  good: ["os = debian12", "os = debian12  firewall = nftables"],
+  complete: true,
+  *run(cluster) {
+    // An external ensemble has no members, and a node without a role has no ports.
+    const open = cluster.roles
+      .map((role) => ({ role, members: role.members.filter((member) => lacksStatement(role, member, cluster)) }))
+      .filter(({ members }) => members.length > 0);
+    const nodes = [...new Set(open.flatMap(({ members }) => members.map(({ node }) => node)))];
+    const [first] = nodes;
+    if (first === undefined) return;
+
+    const isSetElsewhere = cluster.nodes.some(({ lacksFirewall }) => lacksFirewall !== true);
+    const scope = isSetElsewhere ? ` for ${formatList(nodes.map(({ name }) => name))}` : "";
+    const roles = open.map(({ role }) => role);
+    const firewall = firewallAdvice(cluster);
+    const none = assignment(clusterOwner, "firewall", "none");
+    yield {
+      span: isSetElsewhere ? first.span : cluster.span,
+      message: `\`firewall\` isn't set${scope}: anyone who can connect to ${formatList(roles.map(roleTitle))} can ${describeHarm(roles, cluster)}`,
+      label: "no `firewall`",
+      help: either(
+        [firewall, advise`set ${none} if something else restricts the ports; that changes no file on a host`],
+        ";\nor ",
+      ),
+      fix: firewall && enableFirewall(cluster),
+      otherFix: addClusterSetting(cluster, "firewall = none"),
+    };
+  },
+});
+
+function lacksStatement(role: Role, member: Member, cluster: Cluster): boolean {
+  return member.node.lacksFirewall === true && !needsNoStatement(role, member, cluster);
+}
+
+/** Whether the member's ports are safe without a firewall. */
+function needsNoStatement(_role: Role, _member: Member, _cluster: Cluster): boolean {
+  return false;
+}
+
+function describeHarm(roles: readonly Role[], cluster: Cluster): string {
+  const hasMesos = cluster.roles.some(({ kind }) => kind !== "ensemble");
+  return hasMesos && roles.length > 0 ? "run commands as root" : "read and change all data";
+}
+
+/** The clients are left to the user, whom `firewall-no-clients` asks for them. */
+function enableFirewall(cluster: Cluster): Fix | undefined {
+  const fix = addClusterSetting(cluster, "firewall = nftables");
+  return fix && { ...fix, isUnfinished: true };
+}
