@@ -26,7 +26,7 @@ describe.skipIf(lacks(...bootedHosts, "java", "zookeeper", "openssh", "python3")
   let stopWriting: () => Promise<Written>;
 
   function declare(jvm: string): void {
-    const source = `cluster prod { os = debian12 }
+    const source = `cluster prod { os = debian12  firewall = none }
 node zk[1..3] at 10.79.0.[1..3]
 ensemble main on zk* {
   jvm { ${jvm} }

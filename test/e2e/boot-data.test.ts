@@ -9,7 +9,7 @@ import { compiledTrees } from "./boot/trees.ts";
 import { modeOf, untilModes, zkCli } from "./boot/zookeeper.ts";
 
 const cluster = `
-cluster boot { os = debian12 }
+cluster boot { os = debian12  firewall = none }
 node z[1..3] at 10.77.0.[1..3]
 ensemble main on z* {
   tickTime   = 500

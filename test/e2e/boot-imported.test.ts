@@ -128,6 +128,7 @@ describe.skipIf(lacks(...bootedHosts, "java", "zookeeper"))("a running cluster",
       # TODO: Does /etc/zookeeper/conf/zoo.cfg still match ZooKeeper on m1? The file changed after the process started. Imported it, except for the settings that the process reported. Undo any change that shouldn't take effect in the first rollout.
       cluster imported {
         os = debian12
+        firewall = none
         versions { mesos = 1.4.1  marathon = 1.4.13 }
       }
 

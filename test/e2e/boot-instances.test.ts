@@ -18,7 +18,7 @@ const password = `it's "a" \\ $ecret`;
 
 /** `keys` is the directory with the key and the certificate. */
 const cluster = (keys: string): string => `
-cluster boot { os = debian12  versions { zookeeper = 3.8.0  mesos = 1.4.1  marathon = 1.4.13 } }
+cluster boot { os = debian12  firewall = none  versions { zookeeper = 3.8.0  mesos = 1.4.1  marathon = 1.4.13 } }
 node n[1..2] at 10.77.0.[1..2]
 ensemble main  on n1 { tickTime = 500  jvm { heap = 128MB } }
 ensemble kafka on n1 {

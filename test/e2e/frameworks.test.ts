@@ -18,6 +18,7 @@ type Parts = Partial<Record<"masters" | "on" | "agents" | "marathon", string>>;
 
 const cluster = ({ masters = "", on = "m[2..3]", agents = "", marathon = "" }: Parts = {}): string => `cluster c {
   os = debian12
+  firewall = none
   versions { mesos = ${contractVersions.mesos}  marathon = ${contractVersions.marathon} }
 }
 node m[1..3] at 10.83.0.[1..3]

@@ -16,6 +16,7 @@ const addresses = { z1: "10.79.0.1", z2: "10.79.0.2", z3: "10.79.0.3", z4: "10.7
 
 const cluster = (nodes: string, more = "", marathon = "z1"): string => `cluster c {
   os = debian12
+  firewall = none
   ssh { user = deploy  sudo = true  jump = "deploy@${addresses.bastion}" }
   versions { mesos = ${versionsInUse.mesos}  marathon = ${versionsInUse.marathon}  chronos = ${versionsInUse.chronos} }
 }

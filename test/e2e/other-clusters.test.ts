@@ -16,7 +16,7 @@ const addresses = { old1: "10.78.0.1", lab1: "10.78.0.2" };
 const cluster = (
   name: string,
   ...nodes: readonly (keyof typeof addresses)[]
-): string => `cluster ${name} { os = debian12 }
+): string => `cluster ${name} { os = debian12  firewall = none }
 ${nodes.map((node) => `node ${node} at ${addresses[node]}`).join("\n")}
 # mesosc: allow ensemble-${nodes.length === 1 ? "single" : "even"} it is a test
 ensemble main on ${nodes.join(", ")} { tickTime = 500  jvm { heap = 128MB } }

@@ -14,7 +14,7 @@ import { leaderOf, untilModes } from "./boot/zookeeper.ts";
 const addresses = { z1: "10.77.0.1", z2: "10.77.0.2", z3: "10.77.0.3", z4: "10.77.0.4" };
 const password = "password-of-the-app";
 
-const cluster = (size: number, connections: number): string => `cluster c { os = debian12 }
+const cluster = (size: number, connections: number): string => `cluster c { os = debian12  firewall = none }
 node z[1..${size}] at 10.77.0.[1..${size}]
 ensemble main on z* { # mesosc: allow ensemble-even it shrinks
   tickTime       = 1000

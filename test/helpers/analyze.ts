@@ -25,8 +25,9 @@ export interface Given extends ExampleContext {
   readonly settings?: Settings;
 }
 
-/** Tests select many old versions, and most of them exist only as tarballs. No test deletes log files, and few set `os`. */
+/** Tests select many old versions, and most of them exist only as tarballs. No test deletes log files, and few set `os` or `firewall`. */
 export const offByDefault = [
+  "firewall-missing",
   "logs-unpruned",
   "os-assumed",
   "runs-as-root",

@@ -39,7 +39,7 @@ export function followHelp(
   isWanted: (code: string, help: string) => boolean,
   hidden: ReadonlySet<string> = new Set(),
 ): readonly Outcome[] {
-  // Most test clusters omit `os` or a version. Those errors would hide all notices, so their help is followed separately.
+  // Most test clusters omit `os`, `firewall` or a version. Those errors would hide all notices, so their help is followed separately.
   const others = offByDefault.filter((code) => !withoutStatements.has(code));
   const isWantedStatement = (code: string, help: string): boolean =>
     withoutStatements.has(code) && isWanted(code, help);

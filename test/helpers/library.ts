@@ -1,4 +1,4 @@
-// The library, for cluster files that may omit `os` and the versions. See `withoutStatements` in test-run.ts.
+// The library, for cluster files that may omit `os`, `firewall` and the versions. See `withoutStatements` in test-run.ts.
 import * as api from "../../src/surfaces/library/api.ts";
 import * as browser from "../../src/surfaces/library/browser.ts";
 import { currentRun, settingsWithoutStatements } from "./test-run.ts";

@@ -13,10 +13,11 @@ export interface Run {
 }
 
 /**
- * The severities in the mesosc.json above all temporary directories. Like `offByDefault` in analyze.ts, they let a test omit `os` and
- * the versions. `strictFolder` in folder.ts creates a directory to which they don't apply.
+ * The severities in the mesosc.json above all temporary directories. Like `offByDefault` in analyze.ts, they let a test omit `os`,
+ * `firewall` and the versions. `strictFolder` in folder.ts creates a directory to which they don't apply.
  */
 export const withoutStatements: ReadonlyMap<string, "off"> = new Map([
+  ["firewall-missing", "off"],
   ["os-assumed", "off"],
   ["version-unpinned", "off"],
 ]);

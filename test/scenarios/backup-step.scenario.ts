@@ -54,7 +54,7 @@ scenario("without a state file, the backup of a data move fails, and then the mo
 });
 
 function withMasters(settings: string): string {
-  return `cluster c { os = debian12  versions { mesos = ${daemonVersions.mesos} } }
+  return `cluster c { os = debian12  firewall = none  versions { mesos = ${daemonVersions.mesos} } }
 ${nodeRange("1..3")}
 ensemble main on z1 { jvm { heap = 64MB }  ${backup} }
 masters on z* { ${settings} }

@@ -234,7 +234,7 @@ describe.skipIf(!canRun).each([debianRelease, ...otherReleases])("ZooKeeper $ver
     await server.stop();
     const crashed = await takeBackup(server, writer, 0);
     const script = scriptOf(
-      `cluster prod { os = debian12 }
+      `cluster prod { os = debian12  firewall = none }
 node zk1 at 127.0.0.1
 # mesosc: allow ensemble-single it is a test
 ensemble main on zk1 { dataDir = "/srv/data"  dataLogDir = "/srv/log"  backup { to = "/srv/backups" } }`,

@@ -22,7 +22,7 @@ const dataDir = "/var/lib/zookeeper";
 const ssh = '--ssh-config "$SSH_CONFIG"';
 
 /** The lab's own Java options would replace the default collector, and hide the JVM's counters. */
-const clusterFile = `cluster c { os = debian12  install = true }
+const clusterFile = `cluster c { os = debian12  firewall = none  install = true }
 ${nodeRange("1..3")}
 ensemble main on z* {
   packaging = tarball  version = ${version}  user = zookeeper  software { mirror = "${mirror}" }

@@ -67,7 +67,7 @@ it.skipIf(lacks(...rollouts)).for(["follower", "leader"])("a diverged %s is repa
   await assertLosesNothing(environment, workload, test.task.name);
 });
 
-const withVersion = (version: string): string => `cluster c { os = debian12  install = true }
+const withVersion = (version: string): string => `cluster c { os = debian12  firewall = none  install = true }
 ${nodeRange("1..3")}
 ensemble main on z* {
   packaging = tarball  version = ${version}  user = zookeeper  software { mirror = "${mirror}" }

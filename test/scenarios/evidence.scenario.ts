@@ -11,7 +11,7 @@ import { unwrapped } from "../helpers/status-output.ts";
 const baseline = clusterFile({ settings: `environment { JAVA_TOOL_OPTIONS = "${quickJava}" }` });
 
 function admitting(client: string): string {
-  return `${baseline.replace("debian12", "debian12  firewall = nftables")}client app at ${client} { zk = main/app }\n`;
+  return `${baseline.replace("firewall = none", "firewall = nftables")}client app at ${client} { zk = main/app }\n`;
 }
 
 async function assertStatus({ checkout }: Scenario, status: number, pattern: RegExp): Promise<void> {

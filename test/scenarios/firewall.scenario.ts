@@ -16,7 +16,7 @@ const settings = `environment { JAVA_TOOL_OPTIONS = "${quickJava}" }`;
 const unrestricted = clusterFile({ settings });
 
 function withFirewall(file: string, clients = controllerAddress): string {
-  return `${file.replace("debian12", "debian12  firewall = nftables")}client app at ${clients} { zk = main/app }\n`;
+  return `${file.replace("firewall = none", "firewall = nftables")}client app at ${clients} { zk = main/app }\n`;
 }
 
 const three = withFirewall(unrestricted);

@@ -10,7 +10,7 @@ const password = "12345678";
 
 function withUsers(settings: string): string {
   const file = clusterFile({ settings: `users { writer = "${password}"  app = "87654321" }  ${settings}` });
-  return `${file.replace("debian12", "debian12  firewall = nftables")}client app at ${controllerAddress} { zk = main/app }\n`;
+  return `${file.replace("firewall = none", "firewall = nftables")}client app at ${controllerAddress} { zk = main/app }\n`;
 }
 
 const [optional, required] = [withUsers("sessionRequireClientSASLAuth = false"), withUsers("")];

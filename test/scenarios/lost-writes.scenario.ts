@@ -43,7 +43,7 @@ function compileEnsemble(size: number, release: Release, settings: string): Ense
   const network = `127.${randomInt(160, 250)}.${randomInt(256)}`;
   const data = temporaryFolder();
   const folder = temporaryFolder({
-    "prod.mesos": `cluster prod { os = debian12 }
+    "prod.mesos": `cluster prod { os = debian12  firewall = none }
 node z[1..${size}] at ${network}.[1..${size}]
 ensemble main on z* {
   packaging = custom  version = ${release.version}  user = zookeeper

@@ -14,7 +14,7 @@ import { labVariable, manualScenario } from "./harness/reader.ts";
 
 const versions = { mesos: "1.10.0", marathon: "1.9.109", chronos: "3.0.2" };
 
-const source = `cluster prod { os = debian12  versions { mesos = ${versions.mesos}  marathon = ${versions.marathon} } }
+const source = `cluster prod { os = debian12  firewall = none  versions { mesos = ${versions.mesos}  marathon = ${versions.marathon} } }
 node m[1..3] at ${network}.[1..3]
 node a[1..2] at ${network}.[4..5]
 ensemble main on m* { jvm { heap = 64MB }  environment { ${labVariable} } }

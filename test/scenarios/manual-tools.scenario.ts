@@ -95,7 +95,7 @@ output "password" {
   sensitive = true
 }`,
     "cluster.mesos":
-      'cluster prod { os = debian12 }\nnode zk1 at json("terraform.json#/zookeeper")\nensemble main on zk1\n',
+      'cluster prod { os = debian12  firewall = none }\nnode zk1 at json("terraform.json#/zookeeper")\nensemble main on zk1\n',
   });
   // Without the last variable, Terraform asks its vendor for a newer version.
   const environment = { PATH: `${terraform}/bin:${process.env["PATH"]}`, HOME: folder, CHECKPOINT_DISABLE: "1" };

@@ -30,7 +30,7 @@ it.skipIf(mesosRoot === undefined || lacks(...rollouts))(name, async ({ onTestFi
       return Promise.resolve();
     },
   });
-  const source = `cluster c { os = debian12  versions { mesos = ${contractVersions.mesos} } }
+  const source = `cluster c { os = debian12  firewall = none  versions { mesos = ${contractVersions.mesos} } }
 ${nodeRange("1..3")}
 ensemble main on z1 { jvm { heap = 64MB } }
 masters on z[1..3] { service { restart_delay = 2s } }
@@ -59,7 +59,7 @@ it.skipIf(mesosRoot === undefined || lacks(...rollouts))(
         return Promise.resolve();
       },
     });
-    const source = `cluster c { os = debian12  versions { mesos = ${contractVersions.mesos} } }
+    const source = `cluster c { os = debian12  firewall = none  versions { mesos = ${contractVersions.mesos} } }
 node z1 at ${addresses.z1}
 ensemble main on z1 { jvm { heap = 64MB } }
 masters on z1
@@ -80,6 +80,7 @@ masters on z1
 
 const withMarathon = (agents = ""): string => `cluster c {
   os = debian12
+  firewall = none
   versions { mesos = ${contractVersions.mesos}  marathon = ${contractVersions.marathon} }
 }
 node z1 at ${addresses.z1}

@@ -26,7 +26,7 @@ async function openTwoAgents(name: string): Promise<Environment> {
     install: (folder, names) => installPackages(folder, names, contractVersions, "system"),
   });
   await shell(environment.hosts.z1, "id marathon || useradd --system marathon");
-  const source = `cluster c { os = debian12  versions { mesos = ${contractVersions.mesos}  marathon = ${contractVersions.marathon} } }
+  const source = `cluster c { os = debian12  firewall = none  versions { mesos = ${contractVersions.mesos}  marathon = ${contractVersions.marathon} } }
 ${nodeRange("1..3")}
 ensemble main on z1 { jvm { heap = 64MB } }
 masters on z1
@@ -115,7 +115,7 @@ it.skipIf(mesosRoot === undefined || lacks(...rollouts))(
       },
     });
     const hosts = Object.values(environment.hosts).slice(0, 6);
-    const source = `cluster c { os = debian12  versions { mesos = ${contractVersions.mesos} } }
+    const source = `cluster c { os = debian12  firewall = none  versions { mesos = ${contractVersions.mesos} } }
 ${nodeRange("1..6")}
 ensemble main on z[1..3] { jvm { heap = 64MB } }
 masters on z[1..3] { service { restart_delay = 2s } }

@@ -16,7 +16,7 @@ import { createLog } from "./harness/report.ts";
 
 const source = (
   settings: string,
-): string => `cluster c { os = debian12  versions { mesos = ${contractVersions.mesos} } }
+): string => `cluster c { os = debian12  firewall = none  versions { mesos = ${contractVersions.mesos} } }
 ${nodeRange("1..3")}
 ensemble main on z1 { jvm { heap = 64MB } }
 masters on z[1..3] { ${settings} }

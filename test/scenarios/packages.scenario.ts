@@ -17,7 +17,7 @@ const limits = { timeout: scaledSeconds(1200) * 1000, deadline: 900 };
 
 const cluster = (
   settings: string,
-): string => `cluster c { os = debian12  install = true  ssh { user = deploy  sudo = true } }
+): string => `cluster c { os = debian12  firewall = none  install = true  ssh { user = deploy  sudo = true } }
 node z1 at ${network}.1
 ensemble main on z1 { jvm { heap = 96MB }  ${settings} }
 `;

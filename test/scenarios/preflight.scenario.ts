@@ -237,6 +237,7 @@ const mesos: Suite = {
   services: "zookeeper,mesos-master,mesos-slave,marathon",
   source: `cluster c {
   os = debian12
+  firewall = none
   versions { mesos = ${daemonVersions.mesos}  marathon = ${daemonVersions.marathon} }
 }
 node z1 at ${addresses.z1}

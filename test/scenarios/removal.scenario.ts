@@ -14,7 +14,7 @@ import { mesosScenario } from "./mesos/scenario.ts";
 
 function declared(range: string, name = "main", ids = ""): string {
   const file = clusterFile({ nodes: nodeRange(range), settings: `backup { to = "/backup"  every = 7d }  ${ids}` });
-  const restricted = file.replace("debian12", "debian12  firewall = nftables");
+  const restricted = file.replace("firewall = none", "firewall = nftables");
   return `${restricted}client app at ${controllerAddress} { zk = main/app }\n`.replaceAll("main", name);
 }
 
@@ -113,7 +113,7 @@ scenario("an ensemble is renamed and moved, and that is reverted", { hosts: 6, b
 });
 
 function withMasters(masters: string): string {
-  return `cluster c { os = debian12  versions { mesos = ${daemonVersions.mesos} } }
+  return `cluster c { os = debian12  firewall = none  versions { mesos = ${daemonVersions.mesos} } }
 ${nodeRange("1..4")}
 ensemble main on z1 { jvm { heap = 64MB }  backup { to = "/backup"  every = 7d } }
 masters on ${masters}

@@ -22,7 +22,7 @@ const sources = {
 };
 
 /** The secret makes one generated file private. The lab gives every service JAVA_TOOL_OPTIONS. */
-const clusterFile = (source: string): string => `cluster c { os = debian12  install = true }
+const clusterFile = (source: string): string => `cluster c { os = debian12  firewall = none  install = true }
 ${nodeRange("1..3")}
 ensemble main on z* {
   ${source}

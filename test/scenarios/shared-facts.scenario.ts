@@ -11,8 +11,8 @@ const backups = (keep: number): string => `backup { to = "/srv/backup"  keep = $
 
 function withFirewall(nodes: string, ids = ""): string {
   const file = clusterFile({ nodes, settings: `${backups(2)}  ${ids}` }).replace(
-    "debian12",
-    "debian12  firewall = nftables",
+    "firewall = none",
+    "firewall = nftables",
   );
   return `${file}client app at ${controllerAddress} { zk = main/app }\n`;
 }

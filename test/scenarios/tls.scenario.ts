@@ -14,7 +14,7 @@ import { configureClients, readTrees, startWorkload } from "./harness/workload.t
 import { unwrapped } from "../helpers/status-output.ts";
 
 function cluster(settings: string, nodes = "1..3"): string {
-  const file = clusterFile({ settings, nodes: nodeRange(nodes) }).replace("debian12", "debian12  firewall = nftables");
+  const file = clusterFile({ settings, nodes: nodeRange(nodes) }).replace("firewall = none", "firewall = nftables");
   return `${file}client app at ${controllerAddress} { zk = main/app }\n`;
 }
 

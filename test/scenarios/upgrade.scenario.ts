@@ -17,7 +17,7 @@ const [previous, next] = ["3.9.7", "3.10.0"];
 const ssh = '--ssh-config "$SSH_CONFIG"';
 
 /** The lab gives every service JAVA_TOOL_OPTIONS, which `status` would otherwise report as drift. */
-const clusterFile = (version: string): string => `cluster c { os = debian12  install = true }
+const clusterFile = (version: string): string => `cluster c { os = debian12  firewall = none  install = true }
 ${nodeRange("1..3")}
 ensemble main on z* {
   packaging = tarball  version = ${version}  user = zookeeper  software { mirror = "${mirror}" }

@@ -5,7 +5,7 @@ import { temporaryFolder } from "../helpers/folder.ts";
 import { lacks } from "../helpers/needs.ts";
 import { simulate } from "./driver.ts";
 
-const ensemble = (count: number, settings = ""): string => `cluster c { os = debian12 }
+const ensemble = (count: number, settings = ""): string => `cluster c { os = debian12  firewall = none }
 node z[1..${count}] at 10.0.0.[1..${count}]
 ensemble main on z* { ${settings} }
 `;

@@ -6,7 +6,7 @@ import { lacks } from "../helpers/needs.ts";
 import { simulate } from "./driver.ts";
 
 const servers = (range: string): string =>
-  `cluster c { os = debian12 }\nnode z[${range}] at 10.0.0.[${range}]\nensemble main on z*\n`;
+  `cluster c { os = debian12  firewall = none }\nnode z[${range}] at 10.0.0.[${range}]\nensemble main on z*\n`;
 
 test.skipIf(lacks("python3"))("no health check passes while a grown server waits for its first peer", async () => {
   const changes = [{ name: "growth", service: "zookeeper", before: servers("1"), after: servers("1..3") }];

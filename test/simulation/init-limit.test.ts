@@ -5,7 +5,7 @@ import { lacks } from "../helpers/needs.ts";
 import { simulate } from "./driver.ts";
 
 const ensemble = (settings: string) => ({
-  source: `cluster c { os = debian12 }
+  source: `cluster c { os = debian12  firewall = none }
 node z[1..3] at 10.0.0.[1..3]
 ensemble main on z* { ${settings} }
 `,

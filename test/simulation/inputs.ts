@@ -137,7 +137,7 @@ type Ids = ReadonlyMap<string, number>;
 function ensembleOn(ids: Ids, { release = "3.8.4", options = "" }: Settings, observers: readonly string[]): string {
   const observing = observers.length === 0 ? "" : `observers = [${observers.join(", ")}]`;
   const list = [...ids].map(([node, id]) => `${node}: ${String(id)}`);
-  return `cluster c { versions { zookeeper = ${release} } }
+  return `cluster c { firewall = none  versions { zookeeper = ${release} } }
 ${machines(ids)}
 # mesosc: allow ensemble-even on the way to an odd number
 ensemble main on ${[...ids.keys()].join(", ")} { packaging = tarball  user = zookeeper  ids = { ${list.join(", ")} }  ${observing}  ${options} }
@@ -145,7 +145,7 @@ ensemble main on ${[...ids.keys()].join(", ")} { packaging = tarball  user = zoo
 }
 
 function mastersOn(ids: Ids, { options = "" }: Settings): string {
-  return `cluster c { }
+  return `cluster c { firewall = none }
 ${machines(ids)}
 node z[1..3] at 10.0.9.[1..3]
 ensemble main on z*
@@ -215,7 +215,7 @@ function withBackup(rollout: Rollout): Rollout {
 function withFirewall(rollout: Rollout): Rollout {
   const uses = rollout.service === "zookeeper" ? "" : " uses = [masters] ";
   const add = (source: string): string =>
-    `${source.replace("cluster c {", "cluster c { firewall = nftables ")}client app at 10.9.0.1 { zk = main/app ${uses}}\n`;
+    `${source.replace("firewall = none", "firewall = nftables")}client app at 10.9.0.1 { zk = main/app ${uses}}\n`;
   return { ...rollout, name: `firewall, ${rollout.name}`, before: add(rollout.before), after: add(rollout.after) };
 }
 
@@ -257,7 +257,7 @@ function resync(rollout: Rollout): Rollout {
 }
 
 function agents(count: number, options: string, masters = ""): string {
-  return `cluster c { }
+  return `cluster c { firewall = none }
 node m1 at 10.0.8.1
 node a[1..${String(count)}] at 10.0.7.[1..${String(count)}]
 ensemble main on m1
@@ -272,7 +272,7 @@ function mesosTls(more = ""): string {
 }
 
 function mastersWithAgents(options: string): string {
-  return `cluster c { }
+  return `cluster c { firewall = none }
 node s[1..3] at 10.0.8.[1..3]
 node a1 at 10.0.7.1
 ensemble main on s1
@@ -368,7 +368,7 @@ export const typicalRollouts: readonly Rollout[] = [
 
 function withCa(directory: "old" | "new", servers: number, options = "tls = true"): string {
   const numbers = Array.from({ length: servers }, (_, index) => index + 1);
-  return `cluster c { os = debian12  certificates { directory = "${directory}" } }
+  return `cluster c { os = debian12  firewall = none  certificates { directory = "${directory}" } }
 ${numbers.map((each) => `node s${each} at 10.0.0.${each}`).join("\n")}
 ensemble main on s* { ${options}  ids = { ${numbers.map((each) => `s${each}: ${each}`).join(", ")} } }
 `;

@@ -10,7 +10,10 @@ const { SIMULATE: size = "1", SCENARIO: traced } = process.env;
 const scale = size === "all" ? Infinity : Number(size);
 const edit = "autopurge.snapRetainCount = 5";
 
-const ensemble = (count: number, settings = ""): string => `cluster c { os = debian12  versions { mesos = 1.11.0 } }
+const ensemble = (
+  count: number,
+  settings = "",
+): string => `cluster c { os = debian12  firewall = none  versions { mesos = 1.11.0 } }
 node z[1..${count}] at 10.0.0.[1..${count}]
 ensemble main on z* { ${settings} }
 `;

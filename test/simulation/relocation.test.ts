@@ -5,7 +5,7 @@ import { lacks } from "../helpers/needs.ts";
 import { simulate } from "./driver.ts";
 import { executorResult } from "./executor.ts";
 
-const cluster = (agents = ""): string => `cluster c { os = debian12  versions { mesos = 1.11.0 } }
+const cluster = (agents = ""): string => `cluster c { os = debian12  firewall = none  versions { mesos = 1.11.0 } }
 node m[1..3] at 10.0.0.[1..3]
 node a[1..3] at 10.0.1.[1..3]
 ensemble main on m*

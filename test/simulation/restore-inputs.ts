@@ -37,7 +37,7 @@ const withText = ({ before, after, ...rest }: Restore, text: string, replacement
   before: before.replace(text, replacement),
   after: after.replace(text, replacement),
 });
-const mesos = `cluster c { }
+const mesos = `cluster c { firewall = none }
 node s[1..3] at 10.0.0.[1..3]
 ensemble main on s* { backup { to = "/backup" } }
 masters on s*

@@ -95,7 +95,7 @@ interface Result {
 type Case = readonly [readonly Event[], Partial<Result>];
 
 const cluster = (more = "", name = "c", nodes = "z[1..3] at 10.0.0.[1..3]"): string =>
-  `cluster ${name} { os = debian12 }\nnode ${nodes}\nensemble main on z* { ${more} }\n`;
+  `cluster ${name} { os = debian12  firewall = none }\nnode ${nodes}\nensemble main on z* { ${more} }\n`;
 const withPassword = (password: string, more = ""): string => cluster(`users { app = "${password}" }  ${more}`);
 const inEnvironment = 'environment { DB_PASSWORD = "hunter2" }';
 
@@ -223,7 +223,7 @@ const hostsOf = (numbers: string): string[] => Array.from(numbers, (number) => `
 function firewalled(numbers: string, kind = "nftables"): Event {
   const nodes = Array.from(numbers, (number) => `z${number} at 10.0.0.${number}`).join("\nnode ");
   const ids = hostsOf(numbers).map((host, index) => `${host}: ${index + 1}`);
-  const source = cluster(`ids = { ${ids.join(", ")} }`, "c", nodes).replace("debian12", `debian12  firewall = ${kind}`);
+  const source = cluster(`ids = { ${ids.join(", ")} }`, "c", nodes).replace("firewall = none", `firewall = ${kind}`);
   return { source: `${source}client app at 10.9.0.1 { zk = main/app }\n` };
 }
 /** Exactly these hosts have a firewall, and they admit only each other. */
@@ -258,7 +258,7 @@ const addedPassword = [withSolr(cluster()), withSolr(withPassword("one"))];
 const tlsPort = `secureClientPort = 2281  serverCnxnFactory = org.apache.zookeeper.server.NettyServerCnxnFactory
 ssl.keyStore.location = "/etc/key.pem"  ssl.trustStore.location = "/etc/ca.pem"`;
 const behindFirewall = (tls: boolean, more = ""): Event => ({
-  source: `${cluster(`${tlsPort} ${more}`).replace("{", "{ firewall = nftables ")}client solr at 10.9.0.1 { tls = ${tls} }`,
+  source: `${cluster(`${tlsPort} ${more}`).replace("firewall = none", "firewall = nftables")}client solr at 10.9.0.1 { tls = ${tls} }`,
 });
 const switchedPort = [behindFirewall(false), behindFirewall(true)];
 const confirmed: Event = { variables: { mesosc_clients_updated: "all" } };
@@ -572,7 +572,10 @@ const cases: Readonly<Record<string, Case>> = {
   ],
   "two ensembles in one file don't take each other's servers for leftovers": [
     [
-      { source: "cluster c { os = debian12 }\nnode z[1..2] at 10.0.0.[1..2]\nensemble a on z1\nensemble b on z2\n" },
+      {
+        source:
+          "cluster c { os = debian12  firewall = none }\nnode z[1..2] at 10.0.0.[1..2]\nensemble a on z1\nensemble b on z2\n",
+      },
       {},
     ],
     unchanged,

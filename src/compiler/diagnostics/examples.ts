@@ -77,7 +77,7 @@ function withStatements(files: ExampleFiles): ExampleFiles {
   return before === undefined ? stated : { before: addStatements(before, before), ...stated };
 }
 
-/** Adds `os` and the versions that `source` lacks to the end of the line `cluster`, where they move nothing above the carets. */
+/** Adds the `os`, `firewall` and versions that `source` lacks to the end of the line `cluster`, where they move nothing above the carets. */
 function addStatements(text: string, source: string): string {
   const declarations = source.split(/^(?=\w)/m).filter((each) => !/\bversion += \d+\./.test(each));
   const versions = defaultVersions
@@ -87,6 +87,7 @@ function addStatements(text: string, source: string): string {
   const hasSection = /\bversions \{/.test(source);
   const added = [
     ...(/\bos +=/.test(source) ? [] : ["os = debian12"]),
+    ...(/\bfirewall +=/.test(source) ? [] : ["firewall = none"]),
     ...(versions === "" || hasSection ? [] : [`versions { ${versions} }`]),
   ].join("  ");
   const withVersions = versions === "" ? text : text.replace(/(\bversions \{[^}\n]*) \}/, `$1  ${versions} }`);

@@ -36,7 +36,7 @@ export const nodesByName = [1, 2, 3].map((id) => `node z${id} at "z${id}.lab.tes
 /** By default, three servers. */
 export function clusterFile(options: ClusterOptions = {}): string {
   const { nodes = nodeRange("1..3"), voters = "z*", settings = "", jvm = "" } = options;
-  return `cluster c { os = debian12 }
+  return `cluster c { os = debian12  firewall = none }
 ${nodes}
 ensemble main on ${voters} {
   jvm { heap = 64MB  ${jvm} }

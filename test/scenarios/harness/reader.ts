@@ -33,7 +33,7 @@ export interface Reader extends Environment {
 export const labVariable = `JAVA_TOOL_OPTIONS = "${quickJava}"`;
 
 /** The ensemble of the guides, on the first three hosts. */
-export function prod(settings = "", clusterSettings = ""): string {
+export function prod(settings = "", clusterSettings = "firewall = none"): string {
   return `cluster prod { os = debian12  ${clusterSettings} }
 node zk[1..3] at ${network}.[1..3]
 ensemble main on zk* {

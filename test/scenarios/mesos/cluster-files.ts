@@ -39,6 +39,7 @@ export function clusterFile(settings: Settings = {}): string {
   const { environment = "", agentEnvironment = "", agentHosts = ["z4", "z5"] } = settings;
   return `cluster c {
   os = debian12
+  firewall = none
   ${versions}
 }
 ${nodeRange("1..3")}

@@ -17,7 +17,9 @@ SCRIPTS = [*RUNTIME.glob("host/rollout/*.sh"), RUNTIME / "host/lib/reachability.
 NODES = {"z1": "10.83.0.1", "z2": "10.83.0.2", "z3": "10.83.0.3"}
 
 
-def _cluster(settings: str = "", *, jvm: str = "", cluster: str = "", more: str = "", name: str = "main") -> str:
+def _cluster(
+    settings: str = "", *, jvm: str = "", cluster: str = "firewall = none", more: str = "", name: str = "main"
+) -> str:
     """A service that exits stays down, so that no result depends on the time of its restart."""
     return f"""cluster c {{ os = debian12  {cluster} }}
 node z1 at {NODES["z1"]}

@@ -57,7 +57,7 @@ function smallestCluster(daemon: DaemonTarget, block: string, platform: Platform
     ...(daemon.role === "ensemble" ? [] : ["node m[1..3] at 10.0.0.[1..3]", "ensemble main on m*"]),
     ...(daemon.role === "agents" || daemon.role === "framework" ? ["masters on m* { version = 1.11.0 }"] : []),
   ];
-  return `cluster c { os = ${defaultPlatform(targets.platforms).name} }
+  return `cluster c { os = ${defaultPlatform(targets.platforms).name}  firewall = none }
 node x[1..3] at 10.0.1.[1..3] { ${system}  cgroups = ${block.includes("1.11.0-") ? "v2" : "v1"} }
 ${required.join("\n")}
 ${role[daemon.role]} on x* ${block}

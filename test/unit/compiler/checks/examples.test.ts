@@ -24,6 +24,7 @@ const fixable: readonly string[] = [
   "environment-unknown",
   "field-unknown",
   "firewall-jmx",
+  "firewall-missing",
   "framework-single",
   "hostname-duplicate",
   "instances-interfere",
