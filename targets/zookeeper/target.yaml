@@ -77,6 +77,12 @@ definitions:
     - { name: JAVA, instead: "jvm { home = … }" }
   - &no-heap-dump [-XX:HeapDumpPath=/dev/null]
   - &jvmflags { variable: JVMFLAGS, last: true }
+  # The start scripts enable JMX, which listens on a random port of every address even if it accepts only local clients.
+  # `JMXLOCALONLY` applies if the cluster file overrides `JMXDISABLE`.
+  - &zkserver-without-jmx { variable: JMXDISABLE, unless: [JMXPORT, JMXLOCALONLY] }
+  - &kafka-without-jmx { variable: KAFKA_JMX_OPTS, unless: [JMX_PORT] }
+  # Kafka's script replaces an empty value with its own options, and `-Dcom.sun.management.jmxremote=false` starts JMX too.
+  - &kafka-jmx-options -Dmesosc.jmx=off
   - &local-jmx
     options: ["-Dcom.sun.management.jmxremote.local.only=${JMXLOCALONLY:-false}"]
     last: true
@@ -139,6 +145,7 @@ definitions:
     - -XX:+ExplicitGCInvokesConcurrent
     - -XX:MaxInlineLevel=15
     - -Djava.awt.headless=true
+    - *kafka-jmx-options
     - -Dcom.sun.management.jmxremote.authenticate=false
     - -Dcom.sun.management.jmxremote.ssl=false
     - ${JMX_PORT:+-Dcom.sun.management.jmxremote.port=$JMX_PORT}
@@ -1739,7 +1746,8 @@ packagings:
           - [/usr/share/zookeeper/bin/zkServer.sh, start, /etc/zookeeper/conf/zoo.cfg]
           - [/usr/share/zookeeper/bin/zkServer.sh, start-foreground]
           - [/usr/share/zookeeper/bin/zkServer.sh, start]
-        environment: { JMXLOCALONLY: "true" }
+        environment: { JMXDISABLE: "true", JMXLOCALONLY: "true" }
+        disablesJmx: *zkserver-without-jmx
         user: zookeeper
         directories: [dataDir, dataLogDir, log_dir, /var/log/zookeeper]
         successStatus: [143]
@@ -1817,7 +1825,8 @@ packagings:
           name: zookeeper
           description: ZooKeeper
           command: ["/etc/{service}/bin/zkServer.sh", start-foreground, "/etc/{service}/conf/zoo.cfg"]
-          environment: { JMXLOCALONLY: "true" }
+          environment: { JMXDISABLE: "true", JMXLOCALONLY: "true" }
+          disablesJmx: *zkserver-without-jmx
           user: zookeeper
           directories: *service-directories
           successStatus: [143]
@@ -1864,7 +1873,12 @@ packagings:
           - ["{prefix}/bin/zkServer.sh", --config, "{ZOOCFGDIR}", start-foreground]
           - ["{prefix}/bin/zkServer.sh", start-foreground]
           - ["{prefix}/bin/zkServer.sh", start]
-        environment: { ZOOCFGDIR: "/etc/{service}/conf", ZOO_LOG_DIR: "/var/log/{service}", JMXLOCALONLY: "true" }
+        environment:
+          ZOOCFGDIR: /etc/{service}/conf
+          ZOO_LOG_DIR: /var/log/{service}
+          JMXDISABLE: "true"
+          JMXLOCALONLY: "true"
+        disablesJmx: *zkserver-without-jmx
         user: zookeeper
         createsUser: true
         directories: *service-directories
@@ -1935,7 +1949,11 @@ packagings:
           - [/usr/bin/zookeeper-server-start, "/etc/kafka/zookeeper{instance}.properties"]
           - [/usr/bin/zookeeper-server-start, -daemon, "/etc/kafka/zookeeper{instance}.properties"]
           - [org.apache.zookeeper.server.quorum.QuorumPeerMain, "/etc/kafka/zookeeper{instance}.properties"]
-        environment: { LOG_DIR: "/var/log/zookeeper{instance}", KAFKA_LOG4J_OPTS: *kafka-log4j-options }
+        environment:
+          LOG_DIR: /var/log/zookeeper{instance}
+          KAFKA_LOG4J_OPTS: *kafka-log4j-options
+          KAFKA_JMX_OPTS: *kafka-jmx-options
+        disablesJmx: *kafka-without-jmx
         logVariable: [LOG_DIR, KAFKA_LOG4J_OPTS]
         user: cp-kafka
         directories: [dataDir, dataLogDir, log_dir, "/var/log/zookeeper{instance}"]
@@ -1981,7 +1999,11 @@ packagings:
           - ["{prefix}/bin/zookeeper-server-start.sh", "/etc/{service}/zookeeper.properties"]
           - ["{prefix}/bin/zookeeper-server-start.sh", -daemon, "/etc/{service}/zookeeper.properties"]
           - [org.apache.zookeeper.server.quorum.QuorumPeerMain, "/etc/{service}/zookeeper.properties"]
-        environment: { LOG_DIR: "/var/log/{service}", KAFKA_LOG4J_OPTS: *kafka-log4j-options }
+        environment:
+          LOG_DIR: /var/log/{service}
+          KAFKA_LOG4J_OPTS: *kafka-log4j-options
+          KAFKA_JMX_OPTS: *kafka-jmx-options
+        disablesJmx: *kafka-without-jmx
         logVariable: [LOG_DIR, KAFKA_LOG4J_OPTS]
         user: zookeeper
         createsUser: true
@@ -2069,7 +2091,9 @@ packagings:
         environment:
           ZOOCFGDIR: /etc/zookeeper{instance}/conf
           ZOO_LOG_DIR: /var/log/zookeeper{instance}
+          JMXDISABLE: "true"
           JMXLOCALONLY: "true"
+        disablesJmx: *zkserver-without-jmx
         user: zookeeper
         directories: [dataDir, dataLogDir, log_dir, "/var/log/zookeeper{instance}"]
         successStatus: [143]
@@ -2136,7 +2160,8 @@ packagings:
         command: [/usr/bin/docker, compose, --file, "/etc/{service}/compose.yaml", up, --exit-code-from, zookeeper]
         otherCommands:
           - [/usr/bin/docker, compose, --file, "/etc/{service}/compose.yaml", up]
-        environment: { JMXLOCALONLY: "true" }
+        environment: { JMXDISABLE: "true", JMXLOCALONLY: "true" }
+        disablesJmx: *zkserver-without-jmx
         needs: [docker]
         directories: [dataDir, dataLogDir]
         successStatus: [130, 143]

@@ -56,7 +56,7 @@ const withCopies: Upgrade = async (environment, servers) => {
 /** The user of the server, its JMX flag, and how often it has started. */
 const describeServer = `pid=$(systemctl show -P MainPID zookeeper)
 stat -c %U /proc/$pid
-tr '\\0' '\\n' </proc/$pid/cmdline | grep -o 'local.only=.*'
+tr '\\0' '\\n' </proc/$pid/cmdline | grep -o 'local.only=.*' || echo no JMX
 journalctl -u zookeeper -o cat | grep -c '^Starting zookeeper.service'`;
 
 const cases = [
@@ -93,7 +93,7 @@ for (const [source, method, upgrade] of cases) {
     expect(measurements.lost).toBe(0);
     expect(workload.fewestRunning()).toBeGreaterThanOrEqual(2);
     expect(await onAll(describeServer)).toEqual(
-      before.map(([, , starts]) => `zookeeper\nlocal.only=true\n${Number(starts) + 1}`),
+      before.map(([, , starts]) => `zookeeper\nno JMX\n${Number(starts) + 1}`),
     );
     // The rollout itself writes the ID of the data.
     const foreign = "find {/var/lib,/txlog}/zookeeper/version-2 /var/log/zk ! -user zookeeper ! -name mesosc.id";

@@ -16,6 +16,7 @@ import type { Installation } from "./installation.ts";
 import { fillPath, fillPlaceholders, placeholdersKnown } from "./placeholders.ts";
 import type { Service } from "./tree.ts";
 import { unitLinesOf } from "./unit-lines.ts";
+import { defaultVariable } from "../model/default-variables.ts";
 
 /** `after` names the services of the node that start before this one. `onNode` has all daemons of the node. */
 export function serviceOf(
@@ -29,8 +30,8 @@ export function serviceOf(
   const variables = generatedEnvironmentOf(member);
   // The service sets the variables itself, unless one of the daemon's files does.
   const inService = variables.length === 0 || hasFileWith(layout, "environment") ? [] : variables;
-  // These replace the packaging's default variables, or remove them with `unset`.
-  const overridden = new Set([...variables.map(({ name }) => name), ...member.unsetVariables]);
+  // These include `JAVA_HOME` and `PATH`, and replace the packaging's default variables.
+  const overridden = new Set(variables.map(({ name }) => name));
   // A word or a default variable is optional if its placeholder can lack a value: `LIBPROCESS_IP: "{ipv4}"` is omitted on a node
   // without an IPv4 address.
   const command = facts.command.filter((word) => placeholdersKnown(word, installation)).map(fill);
@@ -50,7 +51,8 @@ export function serviceOf(
     ],
     environment: [
       ...Object.entries(facts.environment ?? {})
-        .filter(([name, value]) => !overridden.has(name) && placeholdersKnown(value, installation))
+        .filter(([name]) => !overridden.has(name) && defaultVariable(member, name) !== undefined)
+        .filter(([, value]) => placeholdersKnown(value, installation))
         .map(([name, value]) => ({ name, value: fill(value) })),
       ...inService.map(({ name, text }) => ({ name, value: text })),
     ],

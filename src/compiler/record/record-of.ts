@@ -22,6 +22,7 @@ import { limitKeys, limitNames } from "../targets/service-limits.ts";
 import type { LayoutFacts } from "../targets/target.ts";
 import { memoize } from "../../support/memoize.ts";
 import { trustedCas } from "./tls-stores.ts";
+import { defaultVariable } from "../model/default-variables.ts";
 
 /** Accepts a cluster with errors, and omits the invalid parts. */
 export function recordOf(cluster: Cluster): ClusterRecord {
@@ -80,7 +81,7 @@ export function serviceRecord(member: Member, switchedOff?: string): ServiceReco
     limits: limitsIn(member),
     options,
     environment: Object.fromEntries([
-      ...fixedVariables(layout).filter(([name]) => !member.unsetVariables.has(name)),
+      ...fixedVariables(layout).filter(([name]) => defaultVariable(member, name) !== undefined),
       ...own,
     ]),
     launch: launchOf(member),

@@ -14,6 +14,7 @@ import { unknownMarker } from "./syntax/shell-words.ts";
 import { expandText } from "./syntax/shell.ts";
 import { setting, slice, toText, type TracedSetting, type Traced } from "./syntax/traced.ts";
 import { traceVariables, traceWords } from "./syntax/traced-commands.ts";
+import { jmxOptionStart } from "../../compiler/model/default-variables.ts";
 
 export interface JavaSettings {
   /** Without the system properties that are options of the daemon. */
@@ -84,6 +85,7 @@ function readJvmWords(daemon: DaemonDraft, scriptWords: readonly string[]): read
   }
   readLogging(daemon);
   readScriptVariables(daemon);
+  readDisabledJmx(daemon);
   return mergeUserWords(daemon, scriptWords);
 }
 
@@ -185,6 +187,15 @@ function readScriptVariables({
     const isDefault = actual === expandText(addedByScript, files, []);
     if (!isDefault) environment.set(variable, actual.slice(prefix.length));
   }
+}
+
+/** If Java runs without JMX, the start script has to be kept from enabling it. */
+function readDisabledJmx({ layoutMatch: { wordsBefore: javaCommand, layout }, environment }: DaemonDraft): void {
+  const { environment: generated = {}, disablesJmx } = layout.service;
+  if (disablesJmx === undefined || !javaCommand.some(isJava)) return;
+  const { variable } = disablesJmx;
+  const hasJmx = javaCommand.some((word) => word.startsWith(jmxOptionStart));
+  if (!hasJmx && !environment.has(variable)) environment.set(variable, generated[variable] ?? "");
 }
 
 const sizeFlag = /^-Xm[nsx](?=\d)/;

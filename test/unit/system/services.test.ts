@@ -34,6 +34,7 @@ const zookeeper: Service = {
   environment: [
     { name: "ZOOCFGDIR", value: "/etc/zookeeper/conf" },
     { name: "ZOO_LOG_DIR", value: "/var/log/zookeeper" },
+    { name: "JMXDISABLE", value: "true" },
     { name: "JMXLOCALONLY", value: "true" },
   ],
   user: "zookeeper",
@@ -130,7 +131,10 @@ const daemons: readonly Daemon[] = [
       {
         ...zookeeper,
         command: ["/usr/share/zookeeper/bin/zkServer.sh", "start-foreground", "/etc/zookeeper/conf/zoo.cfg"],
-        environment: [{ name: "JMXLOCALONLY", value: "true" }],
+        environment: [
+          { name: "JMXDISABLE", value: "true" },
+          { name: "JMXLOCALONLY", value: "true" },
+        ],
         createsUser: undefined,
         user: "zookeeper",
       },

@@ -95,7 +95,7 @@ describe.each([...targets.daemons.values()])("$name", (daemon) => {
       expect.soft(text, name).toContain("snapshotSizeFactor=-1\n");
       // The image selects its own user.
       if (packaging !== "container") expect.soft(node?.services[0]?.user, name).toMatch(/^(?:zookeeper|cp-kafka)$/);
-      if (text.includes("zkServer.sh")) expect.soft(text, name).toMatch(/JMXLOCALONLY="?true/);
+      if (text.includes("zkServer.sh")) expect.soft(text, name).toMatch(/JMXDISABLE="?true[^]*JMXLOCALONLY="?true/);
     }
   });
 });

@@ -22,6 +22,7 @@ import { layoutOf } from "../layout-of.ts";
 import { isPassed } from "../secret-settings.ts";
 import { jvmArguments } from "../service-settings.ts";
 import { isWritten, settingSpan, wordSpan } from "../spans.ts";
+import { defaultVariable } from "../default-variables.ts";
 
 export interface JvmOption {
   /** A word that starts with a secret stands for any number of unknown options. */
@@ -49,7 +50,12 @@ export function membersWithJvmOptions({ target, members }: Role): readonly Membe
 }
 
 export function jvmCommandLine(member: Member): readonly JvmOption[] {
-  const script = (layoutOf(member)?.scriptJvmOptions ?? []).filter((facts) => applies(facts, member));
+  // A condition reads only the cluster file's variables, but the service's `JMXDISABLE` removes options too.
+  const isRemovedByDefault = ({ unless }: ScriptJvmOptions): boolean =>
+    listOf(unless).some(({ option = "" }) => defaultVariable(member, option) !== undefined);
+  const script = (layoutOf(member)?.scriptJvmOptions ?? []).filter(
+    (facts) => applies(facts, member) && !isRemovedByDefault(facts),
+  );
   const fromScript = (isLast: boolean): readonly JvmOption[] =>
     script.filter(({ last = false }) => last === isLast).flatMap((facts) => scriptOptions(facts, member));
   const readsLauncherVariable = (javaRuntimeOf(member)?.version ?? 0) >= 9;
@@ -117,8 +123,7 @@ function scriptOptions({ options = [], variable }: ScriptJvmOptions, member: Mem
     const [, name = variable, fallback = ""] = reference.exec(option) ?? [];
     const own = variableOf(member, name);
     // The cluster file's value comes first, then that in the generated service, and then the default after `:-`.
-    const generated = member.unsetVariables.has(name ?? "") ? undefined : layoutOf(member)?.service.environment;
-    const value = own?.text ?? generated?.[name ?? ""] ?? fallback;
+    const value = own?.text ?? defaultVariable(member, name ?? "") ?? fallback;
     const word = withValue(option, value);
     if (own === undefined) return { word, key: undefined, span: undefined, variable: name };
     return { word, key: own.name, span: own.keySpan };

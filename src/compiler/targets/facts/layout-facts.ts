@@ -128,6 +128,11 @@ export interface ServiceFacts {
   /** The variables in `environment` that select where the daemon logs. `import` unsets those that the daemon runs without. */
   readonly logVariable?: SingleLine | readonly SingleLine[];
   /**
+   * The variable in `environment` that keeps the start script from enabling JMX. It is omitted if the cluster file asks for JMX,
+   * with a Java property or with a variable in `unless`.
+   */
+  readonly disablesJmx?: { readonly variable: SingleLine; readonly unless: NonEmpty<SingleLine> };
+  /**
    * @pattern ^[a-z_][a-z0-9_-]*\$?$
    * @expects a user name such as "marathon"
    */

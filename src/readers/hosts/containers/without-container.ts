@@ -43,7 +43,7 @@ export function withoutContainer(
   const ofImage = variablesOfImage(inside);
   const packaged = target.packagings[imageFacts?.packaging ?? ""]?.find((each) => inVersionRange(each, inside.version));
   const layout = packaged ?? daemon.layout;
-  // Kafka's start script has local JMX without a variable. In the image that replaces it, the same behavior takes one.
+  // Kafka's start script accepts no remote JMX clients. In the image that replaces it, that takes variables.
   const replacing = Object.entries(layout.service.environment ?? {}).filter(
     ([name]) => daemon.layout.service.environment?.[name] === undefined,
   );

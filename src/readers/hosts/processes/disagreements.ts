@@ -143,7 +143,10 @@ function* inVariables(service: DaemonArguments, running: DaemonArguments, files:
     }
     // A variable that only configures the start script doesn't have to be exported. `startWords` are the JVM arguments that the
     // script adds, with the variables that it uses for them.
-    const isForScript = name.startsWith("JAVA") || layout.startWords?.some((word) => word.includes(name)) === true;
+    const isForScript =
+      name.startsWith("JAVA") ||
+      name === layout.service.disablesJmx?.variable ||
+      layout.startWords?.some((word) => word.includes(name)) === true;
     if (isForScript || actual.has(name)) continue;
     if (isReadByDaemon(service, name)) yield disagreement(service, name, file, configured, undefined);
     else missing.push(name);

@@ -32,6 +32,7 @@ import type { ExtractedFiles } from "./extracted-files.ts";
 import { formatServiceSetting, listOf, sizeText, type SettingEntry } from "./setting-values.ts";
 import { inferredJavaRuntime } from "../../../compiler/model/java/java-runtime.ts";
 import { toWordOrString } from "../../../formatter/write-value.ts";
+import { defaultVariable } from "../../../compiler/model/default-variables.ts";
 
 export interface SettingsContext extends OptionContext {
   /** The cluster-wide version of each daemon. */
@@ -137,7 +138,7 @@ function isJavaVariable(name: string, value: string, daemon: ImportedDaemon, mem
 function* variableSettings(daemon: ImportedDaemon, member: Member, files: ExtractedFiles): Iterable<SettingEntry> {
   const { node, role } = member;
   for (const [name, value] of customVariables(daemon, node.address?.text)) {
-    if (daemon.layout.service.environment?.[name] === value || isJavaVariable(name, value, daemon, member)) continue;
+    if (defaultVariable(member, name) === value || isJavaVariable(name, value, daemon, member)) continue;
     const key = `environment ${name}`;
     // The known variables of a library, such as LIBPROCESS_PORT, aren't secrets, even if they share a file with a password.
     // Checks need their values. The exception is a variable that names a `file`, whose content a cluster file can supply.

@@ -108,8 +108,11 @@ function keptOption(option: Option, member: Member): readonly SettingEntry[] {
 
 /** The variables that the generated service would set, and that the daemon runs without, such as Marathon's LIBPROCESS_IP. */
 function* addedVariables({ environment, absentVariables }: ImportedDaemon, member: Member): Iterable<string> {
-  const { environment: generated = {}, logVariable } = layoutOf(member)?.service ?? {};
+  const { environment: generated = {}, logVariable, disablesJmx } = layoutOf(member)?.service ?? {};
+  // A setting such as `JMXPORT = 9010` already removes `JMXDISABLE`.
+  const asksForJmx = disablesJmx?.unless.some((name) => environment.get(name) !== generated[name]) === true;
   for (const [name, value] of Object.entries(generated)) {
+    if (asksForJmx && name === disablesJmx.variable) continue;
     if ([logVariable].flat().includes(name)) {
       // `environment` omits a variable that has the generated service's value, so it doesn't show whether this path was set.
       if (absentVariables.includes(name)) yield name;

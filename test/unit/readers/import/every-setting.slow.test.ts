@@ -267,8 +267,9 @@ test.each<readonly [what: string, files: Files, output: string | RegExp]>([
   expect((await importOf(files)).replaceAll(/ +=/g, " =")).toMatch(output);
 });
 
-test("local-only JMX is the default, so it needs no setting", async () => {
+test("local-only JMX stays enabled", async () => {
   const output = await importOf(java("-Dcom.sun.management.jmxremote.local.only=true"));
+  expect(output).toContain("JMXDISABLE = unset");
   expect(output).not.toMatch(/JMXLOCALONLY|jmxremote/);
   expect(output).toMatch(/zookeeper +identical/);
 });

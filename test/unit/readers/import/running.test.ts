@@ -470,7 +470,9 @@ describe("what launchers add", () => {
     const host = { ...frameworks, ...files, ...unit(service, ...start), "/mesosc/packages": `${version}\n` };
     const process = running(words, service, ["INVOCATION_ID=1", "SHLVL=0", ...variables]);
     const { text, questions, comparison } = await imported({ m1: { ...host, ...process } });
-    expect(text).not.toMatch(/jvm|environment|packaging|allow/);
+    // ZooKeeper's package runs with local JMX, which mesosc would disable.
+    const kept = daemon === "zookeeper" ? ["environment { JMXDISABLE = unset }"] : [];
+    expect(text.match(/(?:jvm|environment|packaging|allow).*/g) ?? []).toEqual(kept);
     expect({ questions, differences: comparison?.flatMap(({ differences }) => differences) }).toEqual({
       questions: [],
       differences: [],
