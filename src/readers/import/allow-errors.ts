@@ -77,8 +77,7 @@ function commentOut(span: Span): Edit {
 function acceptErrors(errors: readonly Diagnostic[]): readonly Edit[] {
   // An assumption matches the hosts, or else the import would have written a setting. Its fix states it.
   const fixFor = (error: Diagnostic): Fix | undefined =>
-    (error.code.isAssumption === true ? (error.otherFix ?? error.fix) : undefined) ??
-    allowFix(error, "imported from the existing cluster");
+    (error.code.isAssumption === true ? error.fix : undefined) ?? allowFix(error, "imported from the existing cluster");
   const edits = errors.flatMap((error) => fixFor(error)?.edits ?? []);
   // A line can have the same error twice.
   return firstOfEach(edits, ({ span, text }) => `${span.start} ${text}`);

@@ -1,4 +1,4 @@
-// Infers the `cluster` block of an imported cluster: its name, operating system and versions.
+// Infers the `cluster` block of an imported cluster: its name, operating system, firewall and versions.
 import type { Version } from "../../compiler/catalog/version.ts";
 import { mustBeNamed } from "../../compiler/checks/versions/lifecycle.ts";
 import { formatList } from "../../compiler/diagnostics/wording.ts";
@@ -20,6 +20,8 @@ export interface Header {
   readonly name: string;
   /** The most common platform among the nodes. */
   readonly platform: string;
+  /** `nftables` if any host has mesosc's firewall. Lint omits the setting. */
+  readonly firewall?: "nftables" | "none";
   readonly versions: ReadonlyMap<string, Version>;
   /** By program, the Java version that is assumed because the platform's default can't run the assumed version. */
   readonly java?: ReadonlyMap<string, number> | undefined;
@@ -31,7 +33,7 @@ export interface Header {
 
 /**
  * Returns one header for each operating system or Java that the nodes may run, the most likely first. `name` is the fallback if neither
- * backups nor masters name the cluster. The `earlier` questions come first.
+ * backups, a firewall nor masters name the cluster. The `earlier` questions come first.
  */
 export function possibleHeaders(
   cluster: ImportedCluster,
@@ -44,9 +46,11 @@ export function possibleHeaders(
   const [likeliest, ...others] = possibleSystems(cluster, services, platforms);
   const inferred = versionsOf(members);
   const later = [...inferred.questions, ...questionsAbout(cluster, members)];
+  const inFirewall = mostCommon(cluster.nodes.map(({ firewall }) => firewall));
   const headerFor = ({ platform, java, questions }: System): Header => ({
-    name: clusterName(services, name),
+    name: clusterName(services, inFirewall, name),
     platform,
+    firewall: inFirewall === undefined ? "none" : "nftables",
     versions: new Map([...packagesToName(members, platforms.get(platform)), ...inferred.versions]),
     java,
     questions: [...earlier, ...questions, ...later],
@@ -65,11 +69,12 @@ function packagesToName(members: readonly ImportedMember[], assumed: Platform | 
   );
 }
 
-function clusterName(services: readonly ImportedDaemon[], otherwise: string): string {
+/** The names of backups and of the firewall's table contain the cluster's name, so it has to stay the same. */
+function clusterName(services: readonly ImportedDaemon[], inFirewall: string | undefined, otherwise: string): string {
   const masters = services.filter(({ target }) => target.role === "masters");
   const configured = mostCommon(masters.map(({ options }) => options.get("cluster")?.text?.trim())) ?? "";
   const inArchives = mostCommon(services.flatMap(({ backup }) => backup?.cluster ?? [])) ?? "";
-  return [inArchives, configured, otherwise].map(nameFrom).find((each) => each !== "") ?? "imported";
+  return [inArchives, inFirewall ?? "", configured, otherwise].map(nameFrom).find((each) => each !== "") ?? "imported";
 }
 
 /** Converts a string to a valid cluster name: `Our cluster` becomes `Our-cluster`. */

@@ -19,6 +19,7 @@ import type { Cluster, SshSection } from "../../compiler/model/cluster.ts";
 import { compare } from "../records/compare.ts";
 import { recordOf } from "../../compiler/record/record-of.ts";
 import type { ClusterRecord } from "../../compiler/record/record.ts";
+import { noSettings, type Settings } from "../../compiler/settings/settings.ts";
 import type { Targets } from "../../compiler/targets/target.ts";
 import type { PemReader } from "../../support/pem.ts";
 import { allowErrors, type AllowedSource } from "./allow-errors.ts";
@@ -34,6 +35,7 @@ import { separateClusters } from "./roles/separate-clusters.ts";
 import { allSkipped, type Skipped } from "./report/skipped.ts";
 import { importedRecord, withoutIgnoredOptions } from "./imported-record.ts";
 import { createExtractedFiles, type ExtractedFiles } from "./settings/extracted-files.ts";
+import { missingAddressCodes, missingClients } from "./report/firewalls.ts";
 import { printQuestion } from "./report/question.ts";
 import { withoutStopped } from "./roles/stopped-services.ts";
 import { compareNames } from "../../compiler/link/names/collapse-ranges.ts";
@@ -107,7 +109,8 @@ export function importNodes(
     const files = createExtractedFiles();
     const clusterFile = (text: string): AnalysisInput => clusterFileOf(text, targets, files, pem);
     const complete = completeSource(declared, { ...header, ssh }, files, (text) => linkClusterFile(clusterFile(text)));
-    return { header, files, complete, ...allowErrors(complete.text, (each) => analyze(clusterFile(each))) };
+    const allowed = allowErrors(complete.text, (each) => analyze({ ...clusterFile(each), settings: withoutAddresses }));
+    return { header, files, complete, ...allowed };
   };
   // Among the assumptions, the checks decide which one fits: Debian 12's Java rejects `-XX:+UseParNewGC`, for example.
   const [likeliest, ...others] = possibleHeaders(cluster, name, targets, [...earlier, ...running.questions]);
@@ -122,7 +125,7 @@ export function importNodes(
   const { deployed, comparison } = compareWithHosts(cluster, analysis, targets);
   return {
     cluster,
-    text,
+    text: header.firewall === "nftables" ? text + missingClients : text,
     files: files.all(),
     questions: [...complete.questions, ...questions].map(printQuestion),
     unconfirmed: header.unconfirmed,
@@ -136,6 +139,12 @@ export function importNodes(
     comparison,
   };
 }
+
+/** The user adds the firewall's addresses later. Until then, the services can still be compared. */
+const withoutAddresses: Settings = {
+  ...noSettings,
+  severities: new Map(missingAddressCodes.map((code) => [code, "off"])),
+};
 
 /** A host whose daemons were all left out is reported, but not declared, because `check` warns about a node without a role. */
 function withoutIdleNodes(cluster: NamedCluster): NamedCluster {

@@ -15,7 +15,7 @@ import { toWordOrString, wordOf, writeValue } from "../../formatter/write-value.
 /** Returns unformatted source. A setting with at most `maxInRole` different values doesn't move to the nodes. */
 export function writeSource(cluster: ImportedCluster, header: Header, settings: DaemonSettings, maxInRole = 0): string {
   // Settings can move to the nodes, so they are placed first. Nodes are then declared in groups, which changes their order.
-  const nodeSettings = createNodeSettings(cluster.nodes, header.platform);
+  const nodeSettings = createNodeSettings(cluster, header);
   const selectInAnyOrder = createSelector(cluster.nodes.map(({ name }) => name));
   const roles = cluster.roles.map((role) => ({
     role,
@@ -33,14 +33,18 @@ export function writeSource(cluster: ImportedCluster, header: Header, settings: 
   return text.replaceAll(/\n{3,}/g, "\n\n");
 }
 
-function writeHeader({ name, platform, versions, ssh = {}, questions, unconfirmed }: Header): string {
+const withoutFirewall =
+  "# Import found no firewall of mesosc. If nothing else restricts the ports, see `mesosc explain firewall`.\n";
+
+function writeHeader({ name, platform, firewall, versions, ssh = {}, questions, unconfirmed }: Header): string {
   const settings: SettingEntry[] = [["os", toWordOrString(platform)]];
+  if (firewall !== undefined) settings.push(["firewall", wordOf(firewall)]);
   for (const [daemon, version] of versions) settings.push([`versions ${daemon}`, toWordOrString(version)]);
   for (const [key, value] of Object.entries(ssh))
     if (value !== undefined) settings.push([`ssh ${key}`, toWordOrString(String(value))]);
   const comments = questions.map((question) => `# TODO: ${printQuestion(question)}\n`).join("");
   const note = unconfirmed === undefined ? "" : `# ${unconfirmed}\n`;
-  return `${note}${comments}cluster ${writeValue(toWordOrString(name))}${writeBlock(settings)}\n\n`;
+  return `${note}${firewall === "none" ? withoutFirewall : ""}${comments}cluster ${writeValue(toWordOrString(name))}${writeBlock(settings)}\n\n`;
 }
 
 /** Groups the nodes that one line can declare: their names differ only in numbers, and they have the same block. */

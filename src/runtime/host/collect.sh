@@ -325,6 +325,8 @@ if [ "$(id -u)" = 0 ]; then
   done >bundles
   ls /etc/mesosc/*-firewall.rollout.nft >>files 2>/dev/null
 fi
+# Any user can read the firewall's table and script, which another tool may have delivered.
+ls /etc/mesosc/*-firewall.nft /etc/mesosc/*-firewall.sh >>files 2>/dev/null
 
 # The servers that an unfinished restore has stopped.
 grep -lx restore /var/lib/mesosc/*.paused 2>/dev/null >>files

@@ -23,7 +23,7 @@ import { findOption } from "../../../compiler/link/roles/option-lookup.ts";
 import type { Predecessor } from "../../../compiler/record/record.ts";
 import type { DaemonTarget, Platform, Targets } from "../../../compiler/targets/target.ts";
 import { deployedBackupOf, unreadBackups, type DeployedBackup } from "../settings/backup-settings.ts";
-import { unreadFirewalls } from "../report/firewalls.ts";
+import { firewallIn } from "../report/firewalls.ts";
 import { withImpliedOptions } from "../settings/implied-options.ts";
 import { linesWith } from "../report/lines-with.ts";
 import { addressesIn, javaVersionIn, knownAddress, platformIn, systemsIn } from "./node-facts.ts";
@@ -93,6 +93,8 @@ export interface ImportedNode {
   readonly daemons: readonly ImportedDaemon[];
   /** Servers of the same ensemble that share this host. */
   readonly colocated: readonly ImportedDaemon[];
+  /** Set if the host has mesosc's firewall, to the cluster's name in its table. */
+  readonly firewall?: string | undefined;
   /** Whether the files are the output of a compile, and so describe no running host. */
   readonly isCompiled?: boolean;
   /** Why the collector couldn't see everything that runs. */
@@ -141,6 +143,7 @@ function readSource(source: NodeSource, targets: Targets): ImportedNode {
     unknownSystem: platform === undefined ? systemsIn(files)[0]?.join(" ") : undefined,
     daemons,
     colocated,
+    firewall: firewallIn(files),
     isCompiled: source.releases !== undefined,
     collectionProblem: findCollectionProblem(files, services),
     unread: [
@@ -154,7 +157,6 @@ function readSource(source: NodeSource, targets: Targets): ImportedNode {
       ...overridingFiles(files, targets, daemons, platform),
       ...unreadFiles(files, targets, [...daemons, ...colocated]),
       ...unreadBackups(daemons, files),
-      ...unreadFirewalls(files),
       ...reportStrayCharacters(files),
     ],
   };

@@ -8,7 +8,7 @@
 //     unread-files.ts   files that import didn't use                 /etc/zookeeper/conf/zoo2.cfg: "no service reads it"
 //     skipped.ts        joins such entries into the "not imported" list
 //
-// unknown-services.ts, overriding-files.ts and firewalls.ts add entries to that list too. An entry is `UnimportedFile` while it
+// unknown-services.ts and overriding-files.ts add entries to that list too. An entry is `UnimportedFile` while it
 // belongs to one host's files, and `Skipped` once it names its node.
 import { collapseRanges, joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 import { peersOf, separateEnsembles } from "../../records/server-lists.ts";
@@ -18,6 +18,7 @@ import { withoutPort } from "../nodes/host-names.ts";
 import type { ImportedMember } from "../roles/imported-role.ts";
 import type { ImportedCluster } from "../roles/infer-roles.ts";
 import { askAboutEvidence } from "./evidence.ts";
+import { askAboutClients } from "./firewalls.ts";
 import { nodeNames, type Question } from "./question.ts";
 import { askAboutReplacedNames } from "../nodes/running-names.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
@@ -38,6 +39,7 @@ export function* questionsAbout(cluster: ImportedCluster, members: readonly Impo
   yield* askAboutImages(members);
   yield* askAboutMissingFiles(members);
   yield* askAboutInstallations(members);
+  yield* askAboutClients(cluster.nodes);
 }
 
 function* askAboutOtherClusters({ nodes, otherClusters }: ImportedCluster): Iterable<Question> {

@@ -48,7 +48,7 @@ export function unknownServices(
 function unknownIn(service: ServiceDefinition, context: NodeContext): readonly UnimportedFile[] {
   const { files, targets, daemons, services } = context;
   const { name, file: path = name, commands } = service;
-  // The service of mesosc's own firewall starts no daemon, and firewalls.ts reports it.
+  // The service of mesosc's own firewall starts no daemon, and becomes `firewall = nftables`.
   if (loadsFirewall(name, files)) return [];
   // A running container, as `docker inspect` describes it.
   if (service.inspected !== undefined)

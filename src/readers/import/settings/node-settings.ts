@@ -1,7 +1,8 @@
 // Moves host-specific values, such as a rack or a size, to node blocks. Roles reference them, so new nodes must set them too.
 import { languageSetting } from "../../../compiler/link/values/language-settings.ts";
 import { plainText, type NewValue } from "../../../compiler/syntax/literal-value.ts";
-import type { ImportedNode } from "../nodes/imported-node.ts";
+import type { Header } from "../header.ts";
+import type { ImportedCluster } from "../roles/infer-roles.ts";
 import type { NodeValue } from "./node-references.ts";
 import { stringOf } from "./setting-values.ts";
 
@@ -26,12 +27,14 @@ interface NodePart {
   readonly text: string;
 }
 
-/** `usual` is the operating system of the cluster. */
-export function createNodeSettings(nodes: readonly ImportedNode[], clusterPlatform: string): NodeSettings {
+/** Each block starts with the settings in which its node differs from the cluster block. */
+export function createNodeSettings({ nodes, absent }: ImportedCluster, header: Header): NodeSettings {
   const blocks = new Map<string, Map<string, string>>();
-  for (const { name, platform } of nodes) {
+  for (const { name, platform, firewall } of nodes) {
     const block = new Map<string, string>();
-    if (platform !== undefined && platform.name !== clusterPlatform) block.set("os", platform.name);
+    if (platform !== undefined && platform.name !== header.platform) block.set("os", platform.name);
+    // A host whose files weren't provided may have the firewall too.
+    if (header.firewall === "nftables" && firewall === undefined && !absent.has(name)) block.set("firewall", "none");
     blocks.set(name, block);
   }
   const blockOf = (node: string): Map<string, string> => blocks.get(node) ?? new Map<string, string>();
@@ -60,7 +63,7 @@ export function createNodeSettings(nodes: readonly ImportedNode[], clusterPlatfo
 function sharedKey(parts: readonly NodePart[]): string | undefined {
   // Equal numbers can mean different things.
   const isDistinctive = (text: string): boolean => /^[a-z]|\..*\./i.test(text);
-  const keys = [...(parts[0]?.block.keys() ?? [])];
+  const keys = [...(parts[0]?.block.keys() ?? [])].filter((key) => key !== "firewall");
   return keys.find((key) => parts.every(({ block, text }) => block.get(key) === text && isDistinctive(text)));
 }
 
