@@ -23,6 +23,8 @@ export interface Change {
   readonly key: string;
   /** In the syntax of cluster files. Undefined if the setting is to be removed. */
   readonly value: string | undefined;
+  /** Set if the value only illustrates one that the user has to supply, such as a network. No quick fix writes it. */
+  readonly isExample?: true;
 }
 
 /** Changes that together resolve a diagnostic. */
@@ -70,10 +72,16 @@ export function onEach<Item>(items: readonly Item[], adviceFor: (item: Item) => 
   return { text: parts.length === 0 ? "" : parts[0]?.text, remedies: combine(parts) };
 }
 
-/** Declares a client. Reads as `client NAME at ADDRESSES { key = value }`. */
+/** Marks the values as examples. The sentence around the advice has to say so too. */
+export function asExample({ text, remedies }: Advice): Advice {
+  return { text, remedies: remedies.map((remedy) => remedy.map((change) => ({ ...change, isExample: true }))) };
+}
+
+/** Declares a client at example addresses. Reads as `client NAME at ADDRESSES { key = value }`. */
 export function clientDeclaration(name: string, addresses: string, key: string, value: string): Advice {
   const owner: Owner = { kind: "client", name };
-  return advise`\`client ${name} at ${newValue(owner, "at", addresses)} { ${key} = ${newValue(owner, key, value)} }\``;
+  const at = asExample(newValue(owner, "at", addresses));
+  return advise`\`client ${name} at ${at} { ${key} = ${newValue(owner, key, value)} }\``;
 }
 
 /** Sets a value. Reads as the value alone, as in "upgrade to 3.9.7". */

@@ -6,6 +6,7 @@ import { describe, fullText } from "../../../src/compiler/diagnostics/describe.t
 import { misconfigurations, type CorpusEntry } from "../../helpers/corpus.ts";
 import { badExamples } from "../../helpers/examples.ts";
 import { fixExceptions, type FixException } from "../../helpers/fix-exceptions.ts";
+import { helpClusters } from "../../helpers/help-clusters.ts";
 import { applyAction, quickFixesOf } from "../../helpers/quick-fixes.ts";
 import { openTexts, type Opened } from "../surfaces/lsp/in-memory.ts";
 
@@ -61,3 +62,41 @@ test("each diagnostic has a quick fix that removes it, or is a current exception
   expect(faults).toEqual([]);
   expect([...stale]).toEqual([]);
 });
+
+/** Without the loopback address and the wildcards, which mean the same in every network. */
+function addressesIn(text: string): readonly string[] {
+  const addresses =
+    text.match(/\b\d+(?:\.\d+){3}\b|\b[\da-f]{1,4}:[\da-f:]*::[\da-f:]*|\b[\w.-]*example\.com\b/g) ?? [];
+  return addresses.filter((address) => !["127.0.0.1", "0.0.0.0"].includes(address));
+}
+
+test("no quick fix inserts an address that the cluster doesn't have", async () => {
+  const ofHelp = Object.entries(helpClusters).map(([name, files]): CorpusEntry => ({ name, files, given: {} }));
+  const faults: string[] = [];
+  const seen = new Set<string>();
+  for (const entry of [...clusters, ...ofHelp].flatMap(withVariant)) {
+    await setImmediate();
+    const { session, diagnostics } = open(entry);
+    const nodes = session.analyzedFile(session.uri(Object.keys(entry.files)[0]))?.analysis.cluster?.nodes ?? [];
+    const source = [...Object.values(entry.files), ...nodes.map(({ address }) => address?.text)].join("\n");
+    // The fix of `network-malformed` derives the network from the user's address.
+    for (const diagnostic of diagnostics.filter(({ code }) => code.code !== "network-malformed")) {
+      const text = fullText(describe(diagnostic));
+      if (seen.has(text)) continue;
+      seen.add(text);
+      for (const { title, edit } of await quickFixesOf(diagnostic, session)) {
+        const invented = addressesIn(JSON.stringify(edit)).filter((address) => !source.includes(address));
+        if (invented.length > 0) faults.push(`${entry.name}: ${diagnostic.code.code}: ${title}`);
+      }
+    }
+  }
+  expect(faults).toEqual([]);
+});
+
+/** Adds a variant with DNS names to a cluster with clients. Firewall rules can't match a name, so the help shows an example network. */
+function withVariant(entry: CorpusEntry): readonly CorpusEntry[] {
+  if (!Object.values(entry.files).some((text) => /^client /m.test(text))) return [entry];
+  const rename = (text: string): string => text.replaceAll(/^node (\S+) at [\d.[\]]+$/gm, 'node $1 at "$1.internal"');
+  const files = Object.fromEntries(Object.entries(entry.files).map(([name, text]) => [name, rename(text)]));
+  return [entry, { ...entry, files }];
+}

@@ -2,6 +2,7 @@
 import { inVersionRange } from "../../catalog/version.ts";
 import {
   advise,
+  asExample,
   assignment,
   clientDeclaration,
   clusterOwner,
@@ -20,10 +21,10 @@ export const oldestKernel = "4.10";
 
 type AddressKinds = ReadonlySet<Address["kind"]>;
 
-/** Undefined if a node can't load the firewall. */
-export function firewallAdvice(cluster: Cluster): Advice | undefined {
+/** Undefined if a node can't load the firewall. `affected` are the nodes that would get it, by default all that have a role. */
+export function firewallAdvice(cluster: Cluster, affected?: readonly Node[]): Advice | undefined {
   const nodes = [...new Set(membersOf(cluster.roles).map(({ node }) => node))];
-  if (!nodes.every(({ platform }) => supportsFirewall(platform))) return undefined;
+  if (!(affected ?? nodes).every(({ platform }) => supportsFirewall(platform))) return undefined;
   const nodeAddressKinds = new Set(nodes.flatMap((node) => sourceAddressesOf(cluster, node).map(({ kind }) => kind)));
 
   const steps = [
@@ -39,8 +40,7 @@ export function firewallAdvice(cluster: Cluster): Advice | undefined {
 function suggestNodeNetworks(cluster: Cluster, nodeAddressKinds: AddressKinds): Advice | undefined {
   const mixesFamilies = nodeAddressKinds.has("ipv4") && nodeAddressKinds.has("ipv6");
   if (!nodeAddressKinds.has("name") && !mixesFamilies) return undefined;
-  const sources = assignment(clusterOwner, "source_addresses", `[${networks(cluster, "10.0.0.0/24")}]`);
-  return advise`add the nodes' networks (such as ${sources})`;
+  return advise`add the nodes' networks (such as ${exampleSources(cluster)})`;
 }
 
 /** Rules admit a client by its IP addresses, so it needs one in each family that the nodes use. */
@@ -49,7 +49,7 @@ function suggestClientAddresses(cluster: Cluster, client: Client, nodeAddressKin
   const hasOnlyIpAddresses = clientAddressKinds.size > 0 && !clientAddressKinds.has("name");
   const nodeFamilies = [...nodeAddressKinds].filter((kind) => kind !== "name");
   if (hasOnlyIpAddresses && nodeFamilies.every((family) => clientAddressKinds.has(family))) return undefined;
-  const at = newValue(ownerOf(client), "at", networks(cluster, "10.30.0.0/24"));
+  const at = asExample(newValue(ownerOf(client), "at", networks(cluster, "10.30.0.0/24")));
   return advise`give client ${client.name} IP addresses (such as \`at ${at}\`)`;
 }
 
@@ -67,8 +67,12 @@ export function supportsFirewall({ kernel }: Pick<Node["platform"], "kernel">): 
   return kernel === undefined || inVersionRange({ since: oldestKernel }, kernel);
 }
 
+export function exampleSources(cluster: Cluster): Advice {
+  return asExample(assignment(clusterOwner, "source_addresses", `[${networks(cluster, "10.0.0.0/24")}]`));
+}
+
 /** An example network for each address family of the cluster. */
-export function networks({ nodes }: Cluster, ipv4: string): string {
+function networks({ nodes }: Cluster, ipv4: string): string {
   return nodes.some(({ address }) => address?.kind === "ipv6") ? `${ipv4}, "2001:db8::/64"` : ipv4;
 }
 

@@ -1,6 +1,6 @@
 // firewall-no-clients: a firewall that admits no client to a role.
 import { groupBy } from "../../../support/group-by.ts";
-import { advise, newValue, type Advice } from "../../diagnostics/advice.ts";
+import { advise, asExample, newValue, type Advice } from "../../diagnostics/advice.ts";
 import { formatList } from "../../diagnostics/wording.ts";
 import type { Cluster, Role } from "../../model/cluster.ts";
 import type { ConnectionSource } from "../../model/network/connection-sources.ts";
@@ -57,12 +57,13 @@ interface Audience extends Required<Pick<Finding, "severity">> {
 }
 
 function audiencesOf(role: Role, cluster: Cluster): readonly Audience[] {
+  const scraper = asExample(newValue({ kind: "client", name: "prometheus" }, "at", "10.9.0.5"));
   const metrics: Audience = {
     includes: ({ hasMetrics, serves }) => hasMetrics === true && serves === "monitoring",
     admits: isClient,
     subject: `the metrics of ${roleTitle(role)}`,
     severity: "warning",
-    example: advise`\`client prometheus at ${newValue({ kind: "client", name: "prometheus" }, "at", "10.9.0.5")}\``,
+    example: advise`\`client prometheus at ${scraper}\``,
   };
   return [mainAudience(role, cluster), metrics];
 }

@@ -1,6 +1,6 @@
 // firewall-source: a node or a client that firewall rules can't identify.
 import { groupBy } from "../../../support/group-by.ts";
-import { advise, assignment, clusterOwner, newValue } from "../../diagnostics/advice.ts";
+import { advise, asExample, newValue } from "../../diagnostics/advice.ts";
 import { formatList } from "../../diagnostics/wording.ts";
 import type { Client } from "../../model/clients/client.ts";
 import type { Address, Cluster, Node } from "../../model/cluster.ts";
@@ -8,7 +8,7 @@ import { addressKind, sourceAddressesOf } from "../../model/network/connection-s
 import { connectionsOf, restrictedPorts, type OwnPort } from "../../model/network/connections.ts";
 import { isLoopback } from "../../model/network/loopback.ts";
 import { declareCheck, type Finding } from "../check.ts";
-import { networks } from "./firewall-advice.ts";
+import { exampleSources } from "./firewall-advice.ts";
 
 export default declareCheck({
   code: "firewall-source",
@@ -92,7 +92,7 @@ function* clientFindings(
 ): Generator<Finding> {
   const [first] = addresses;
   if (first === undefined) {
-    const at = newValue({ kind: "client", name }, "at", "10.30.0.0/24");
+    const at = asExample(newValue({ kind: "client", name }, "at", "10.30.0.0/24"));
     const help = advise`add \`at\` with its addresses or networks, such as \`at ${at}\`; \`at 0.0.0.0/0\` admits every IPv4 address`;
     yield { span, message: `the firewall blocks client ${name}, which has no addresses`, label: "no `at`", help };
     return;
@@ -130,13 +130,12 @@ function* nodeFindings(cluster: Cluster, needs: ReadonlyMap<Node, readonly Need[
   for (const group of groupBy(faults, ({ node }) => node.span).values()) {
     const [{ node, family, reason }] = group;
     const nodes = group.map((each) => each.node.name);
-    const sources = assignment(clusterOwner, "source_addresses", `[${networks(cluster, "10.0.0.0/24")}]`);
     yield {
       span: node.address?.span ?? node.span,
       nodes,
       message: `the firewall blocks ${formatList(nodes)}: ${reason}`,
       label: `needs an ${family} address`,
-      help: advise`add the addresses or networks to the node's block, or to the cluster block: ${sources}`,
+      help: advise`add the addresses or networks that the nodes connect from to their block, or to the cluster block, for example ${exampleSources(cluster)}`,
     };
   }
 }

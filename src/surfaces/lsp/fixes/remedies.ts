@@ -18,9 +18,10 @@ import { isInherited } from "../session.ts";
  * section. `at` is the declaration with the diagnostic. The title names any other declaration that the fix edits.
  *
  * Undefined unless all changes can be made in the cluster's own files. A base, which this cluster amends, also serves other
- * clusters.
+ * clusters. Also undefined if a value is only an example, since a firewall with an invented network would compile.
  */
 export function fixFor(remedy: Remedy, analysis: Analysis, at: DeclarationSyntax | undefined): Fix | undefined {
+  if (remedy.some(({ isExample }) => isExample === true)) return undefined;
   if (remedy.some(({ owner }) => declarationOf(owner, analysis) === undefined)) return undefined;
   const edits: Edit[] = [];
   const titles: string[] = [];
@@ -83,8 +84,8 @@ function editsIn(holder: Holder, changes: readonly Change[]): readonly Edit[] | 
   }
   for (const { key, value } of changes.filter(({ section }) => section === undefined)) {
     const items = itemsNamed(holder, key);
-    // A client's addresses aren't a setting, and an inherited setting isn't in this block.
-    if (key === "at" || (value === undefined && items.length === 0)) return undefined;
+    // An inherited setting isn't in this block.
+    if (value === undefined && items.length === 0) return undefined;
     for (const item of items) edits.push(value === undefined ? removeItem(item) : replaceValue(item, key, value));
     if (value !== undefined && !itemsIn(holder).some((item) => keyOf(item) === key)) added.push(`${key} = ${value}`);
   }
