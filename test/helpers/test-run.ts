@@ -24,12 +24,18 @@ export const withoutStatements: ReadonlyMap<string, "off"> = new Map([
 
 export const settingsWithoutStatements = JSON.stringify({ severities: Object.fromEntries(withoutStatements) });
 
+/** `MESOSC` can name an older build, which rejects a code that it lacks. The scenarios, which it runs, state their `firewall`. */
+function settingsOfRun(): string {
+  if (process.env["MESOSC"] === undefined) return settingsWithoutStatements;
+  return JSON.stringify({ severities: { "os-assumed": "off", "version-unpinned": "off" } });
+}
+
 /** Creates the directories and cgroups, and passes them to child processes in the environment. */
 export function beginRun({ withGroups = true } = {}): Run {
   const name = ownedName();
   const [disk, memory] = [join(bases.disk, name), join(bases.memory, name)];
   for (const folder of new Set([disk, memory])) mkdirSync(folder, { mode: 0o755 });
-  for (const folder of [disk, memory]) writeFileSync(join(folder, "mesosc.json"), settingsWithoutStatements);
+  for (const folder of [disk, memory]) writeFileSync(join(folder, "mesosc.json"), settingsOfRun());
   const run: Run = { name, folders: [disk, memory], groups: withGroups ? groupsOf(name) : [] };
   process.env["TMPDIR"] = disk;
   process.env["MESOSC_TESTS"] = JSON.stringify(run);
