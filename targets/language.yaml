@@ -174,7 +174,7 @@ settings:
       name: firewall
       type: string
       values: [nftables, none]
-      summary: Restricts the cluster's own ports to its nodes and its declared clients.
+      summary: "Who may connect: `nftables` admits only the cluster's nodes and its declared clients, and `none` leaves the ports to something else. It has no default."
     places: [cluster, node]
     narrowing: refused
   - facts:

@@ -20,8 +20,10 @@ export function addItem({ span, block }: BlockOwner, text: string): Edit {
 
 /** Adds items at the end of a block, in its layout. Creates the block if there is none. */
 export function appendItems({ span, block }: BlockOwner, items: readonly string[]): Edit {
-  if (block === undefined) return { span: { ...span, start: span.end }, text: ` { ${items.join("  ")} }` };
-  const text = spanText(block.span);
+  // An amendment without a block has one with an empty span, for the inherited items.
+  const text = block === undefined ? "" : spanText(block.span);
+  if (block === undefined || text === "")
+    return { span: { ...span, start: span.end }, text: ` { ${items.join("  ")} }` };
   const [closing = ""] = /(?<!\s)\s*\}?$/.exec(text) ?? [];
   const end = text.length - closing.length;
   const [lineStart] = /\r?\n[ \t]*(?=\}$)/.exec(closing) ?? [];

@@ -1,12 +1,14 @@
 // firewall-missing: a cluster file that doesn't say who may connect.
-import { advise, assignment, clusterOwner, either } from "../../diagnostics/advice.ts";
+import { advise, assignment, clusterOwner, either, type Advice } from "../../diagnostics/advice.ts";
 import type { Fix } from "../../diagnostics/code.ts";
 import { formatList } from "../../diagnostics/wording.ts";
-import type { Cluster, Member, Role } from "../../model/cluster.ts";
+import { listRequiredSchemes } from "../../model/clients/client-credentials.ts";
+import { membersOf, type Cluster, type Member, type Node, type Role } from "../../model/cluster.ts";
+import { isNameSet } from "../../model/option-values.ts";
 import { roleTitle } from "../../model/role-title.ts";
 import { declareCheck } from "../check.ts";
 import { addClusterSetting } from "../fixes.ts";
-import { firewallAdvice } from "./firewall-advice.ts";
+import { firewallAdvice, oldestKernel, supportsFirewall } from "./firewall-advice.ts";
 
 export default declareCheck({
   code: "firewall-missing",
@@ -41,16 +43,12 @@ client kafka at 10.30.0.0/24`,
     const isSetElsewhere = cluster.nodes.some(({ lacksFirewall }) => lacksFirewall !== true);
     const scope = isSetElsewhere ? ` for ${formatList(nodes.map(({ name }) => name))}` : "";
     const roles = open.map(({ role }) => role);
-    const firewall = firewallAdvice(cluster);
-    const none = assignment(clusterOwner, "firewall", "none");
+    const firewall = firewallAdvice(cluster, nodes);
     yield {
       span: isSetElsewhere ? first.span : cluster.span,
       message: `\`firewall\` isn't set${scope}: anyone who can connect to ${formatList(roles.map(roleTitle))} can ${describeHarm(roles, cluster)}`,
       label: "no `firewall`",
-      help: either(
-        [firewall, advise`set ${none} if something else restricts the ports; that changes no file on a host`],
-        ";\nor ",
-      ),
+      help: firewall === undefined ? helpWithoutFirewall(nodes) : either([firewall, keepOpen], ";\nor "),
       fix: firewall && enableFirewall(cluster),
       otherFix: addClusterSetting(cluster, "firewall = none"),
     };
@@ -66,9 +64,26 @@ function needsNoStatement(_role: Role, _member: Member, _cluster: Cluster): bool
   return false;
 }
 
-function describeHarm(roles: readonly Role[], cluster: Cluster): string {
-  const hasMesos = cluster.roles.some(({ kind }) => kind !== "ensemble");
-  return hasMesos && roles.length > 0 ? "run commands as root" : "read and change all data";
+/** With authentication, only what remains open is named. */
+function describeHarm(roles: readonly Role[], { masters }: Cluster): string {
+  if (roles.some(({ kind }) => kind !== "ensemble")) {
+    const hasCredentials = masters?.members.some((member) => isNameSet(member, "credentials") === true) === true;
+    return hasCredentials
+      ? "use each interface that requires no password, and forge messages between Mesos' processes"
+      : "run commands as root";
+  }
+  const requiresLogin = membersOf(roles).every((member) => listRequiredSchemes(member).length > 0);
+  return requiresLogin ? "use the ports that require no authentication" : "read and change all data";
+}
+
+const none = assignment(clusterOwner, "firewall", "none");
+const keepOpen = advise`set ${none} if something else restricts the ports; that changes no file on a host`;
+
+function helpWithoutFirewall(nodes: readonly Node[]): Advice {
+  const tooOld = nodes.filter(({ platform }) => !supportsFirewall(platform));
+  const subject = tooOld.length === nodes.length ? "these hosts" : formatList(tooOld.map(({ name }) => name));
+  const place = tooOld.length === nodes.length ? "the cluster block" : "the cluster block, or only in their blocks";
+  return advise`mesosc's firewall needs Linux ${oldestKernel} or newer, so it can't protect ${subject};\nrestrict the ports that \`mesosc ports\` lists by other means, and set ${none} in ${place}`;
 }
 
 /** The clients are left to the user, whom `firewall-no-clients` asks for them. */
