@@ -67,7 +67,11 @@ function searchSource(source: Source, isSecretHere: KeyTest): readonly Range[] {
   });
   const tokens = tokenize(source.text);
   const flag = /^-D (.*)/s.exec(source.uri)?.[1];
-  const found = [...findAssigned(tokens, takesPassword, flag), ...findEmbedded(tokens), ...findLogins(source.text)];
+  const found = [
+    ...findAssigned(source.text, tokens, takesPassword, flag),
+    ...findEmbedded(tokens),
+    ...findLogins(source.text),
+  ];
   lastSearches.set(source, { keys, found });
   return found;
 }
@@ -83,8 +87,12 @@ export function isPasswordKey(name: string): boolean {
 
 const maxNameLength = 200;
 
-/** `users` and `peer_users`, which map names to passwords, even with a typo. */
-const userTable = /(?:^|_|peer)(?:u[ser]{3,5}|sers)$/i;
+/** `users` and `peer_users`, which map names to passwords, even with a typo. A client's `uses = [main]` is no such typo. */
+function isUserTable(key: string, text: string, keyStart: number): boolean {
+  const usesList = /uses *= *\[/y;
+  usesList.lastIndex = keyStart;
+  return /(?:^|_|peer)(?:u[ser]{3,5}|sers)$/i.test(key) && !usesList.test(text);
+}
 
 /**
  * After a stray quote or brace, nothing shows where a value starts or ends. So on the line of a syntax error, every word after the
@@ -102,7 +110,7 @@ function findOnInvalidLine({ source, start }: Span, takesPassword: KeyTest): rea
     const isKeyword = separator !== undefined || word === "secret" || word === "principal";
     if (isAfterKey && !isKeyword && !harmless.test(word))
       found.push({ source, start: offset + index, end: offset + index + word.length });
-    isAfterKey ||= takesPassword(word) || userTable.test(word) || (word === "zk" && line.includes("@"));
+    isAfterKey ||= takesPassword(word) || isUserTable(word, line, index) || (word === "zk" && line.includes("@"));
   }
   return found;
 }
@@ -148,7 +156,12 @@ const unquote = (text: string): string => text.replaceAll(/^"{1,3}|"{1,3}$/g, ""
 const declaration = /^(?:include|let|cluster|group|node|ensemble|masters|agents|framework|client|amend)$/;
 
 /** The values of the keys that take a password, and the arguments of `secret(…)`. `flag` is the variable of a `-D` value. */
-function* findAssigned(tokens: readonly Token[], takesPassword: KeyTest, flag?: string): Iterable<Range> {
+function* findAssigned(
+  source: string,
+  tokens: readonly Token[],
+  takesPassword: KeyTest,
+  flag?: string,
+): Iterable<Range> {
   /** For each open bracket, whether the values in it are passwords. */
   let brackets: boolean[] = flag === undefined ? [] : [takesPassword(flag)];
   let isPassword = brackets[0] === true;
@@ -187,7 +200,8 @@ function* findAssigned(tokens: readonly Token[], takesPassword: KeyTest, flag?: 
       const name = unquote(text);
       if (name === "name" || name === "key") pairName = unquote(tokens[index + 2]?.text ?? "");
       // In the ACLs of Mesos, `users:` is followed by names.
-      const isTable = name === "user" ? next?.text === "{" : next?.text !== ":" && userTable.test(name);
+      const isTable =
+        name === "user" ? next?.text === "{" : next?.text !== ":" && isUserTable(name, source, token.start);
       isPassword = isInTable ? name !== "principal" : isTable || takesPassword(name === "value" ? pairName : name);
       awaitsValue = true;
       if (next?.text === "=" || next?.text === ":") index += 1;

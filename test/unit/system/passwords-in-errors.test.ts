@@ -178,3 +178,10 @@ describe("commands", () => {
     expect(results + messages).not.toMatch(/plugh|xyzzy/i);
   });
 });
+
+test.each(["at 10.9.0.0/33", "at"])("an error in `client operators %s` shows the client's `uses`", (at) => {
+  expect(printText(diagnosticsOf(`${ensemble("")}\nclient operators ${at} { uses = [main] }`))).toContain(
+    "uses = [main]",
+  );
+  expect(printText(diagnosticsOf(ensemble('uses { kafka = "plugh" }')))).not.toContain("plugh");
+});
