@@ -88,6 +88,8 @@ export interface Node {
   readonly span: Span;
   /** The value after `at` (`10.0.0.1`, `2001:db8::1`, `m1.example.com`); undefined without `at`. */
   readonly address: Address | undefined;
+  /** The address is unknown because of an error, so the node's name doesn't stand for it. */
+  readonly hasAddressError?: true | undefined;
   readonly platform: NamedPlatform;
   /** Set if neither the node nor the cluster has `os`, so that `platform` is only assumed. */
   readonly lacksOs?: true | undefined;

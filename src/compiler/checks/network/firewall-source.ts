@@ -119,6 +119,7 @@ function* clientFindings(
 /** One finding for each declaration of nodes. */
 function* nodeFindings(cluster: Cluster, needs: ReadonlyMap<Node, readonly Need[]>): Generator<Finding> {
   const faults = [...needs].flatMap(([node, own]) => {
+    if (node.hasAddressError === true) return [];
     const addresses = sourceAddressesOf(cluster, node);
     const name = addresses.find(({ kind, text }) => kind === "name" && !isLoopback(text))?.text;
     if (name !== undefined) return { node, family: "IP", reason: `rules can't match a name such as ${name}` };

@@ -169,6 +169,7 @@ function makeNode(
       name,
       span: syntax.pattern?.span ?? syntax.span,
       address: address === invalid ? undefined : address,
+      hasAddressError: address === invalid || (address === undefined && syntax.hasError === true) || undefined,
       platform,
       lacksOs,
       cgroups,

@@ -103,3 +103,15 @@ test.each(["environment { JMXLOCALONLY = false }", 'environment { JMXLOCALONLY =
     expect(remaining.map(({ code }) => code.code)).toEqual([]);
   },
 );
+
+test.each([
+  ["", "syntax-error"],
+  ["10.0.0.[1..2]", "address-count"],
+  ["10.0.0.[254..256]", "wrong-type"],
+])("the error in `at %s` doesn't make the firewall take the nodes' names for addresses", (addresses, expected) => {
+  const source = `cluster c { firewall = nftables }
+node zk[1..3] at ${addresses}
+ensemble main on zk*
+client kafka at 10.30.0.0/24`;
+  expect(diagnosticsOf(source).map(({ code }) => code.code)).toEqual([expected]);
+});
