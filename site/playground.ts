@@ -15,7 +15,7 @@ const file = (path: string, name = "cluster.mesos"): State => ({
 const ensembleFor = (name: string): State => {
   const client = linkedBuiltinTargets().clients.get(name);
   if (client === undefined) throw new Error(`targets/clients has no ${name}`);
-  return { files: { "cluster.mesos": starterEnsemble([client]) } };
+  return { files: { "cluster.mesos": starterEnsemble([client]).text } };
 };
 
 export const firstCluster = file("site/first.mesos");

@@ -13,11 +13,11 @@ import { bootedHosts, lacks } from "../helpers/needs.ts";
 
 afterAll(closeLabs);
 
-it.skipIf(lacks(...bootedHosts, "java", "zookeeper"))(
+it.skipIf(lacks(...bootedHosts, "java", "zookeeper", "nft"))(
   "the cluster of `mesosc init` starts where only cgroup v2 is mounted",
   async () => {
     const lab = await openLab("10.77.0.254");
-    const { results } = await mesosc(["init", "--nodes", "10.77.0.[1..2]"]);
+    const { results } = await mesosc(["init", "--nodes", "10.77.0.[1..2]", "--clients", "10.77.0.254"]);
     const trees = await compiledTrees(lab, results);
     const addresses = { master1: "10.77.0.1", agent1: "10.77.0.2" };
     const version = /^ +version += (\S+)/m.exec(results)?.[1] ?? "";

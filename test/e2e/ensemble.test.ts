@@ -95,6 +95,9 @@ describe.skipIf(lacks(...rollouts, "openssl") || nextVersion === undefined)("an 
   it("is installed on blank hosts, and runs as its own user in a sandbox", async () => {
     const { results } = await mesosc(["init", "--for", "kafka", "--nodes", "10.75.0.[1..3]"]);
     text = withDebianPackage(results)
+      // The scenarios of the manual run this starter with its firewall.
+      .replace("firewall = nftables", "firewall = none")
+      .replace(/^client [^]*/m, "client kafka { zk = main/kafka }\n")
       .replace("heap = 1GB", "heap = 128MB")
       .replace("hardening = true", "hardening = true  restart_delay = 1s  MemoryMax = 2GB  After = time-sync.target");
     await e2e.succeed(text);

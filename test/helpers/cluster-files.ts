@@ -41,7 +41,7 @@ export function withDebianPackage(starter: string): string {
 /** The files that `mesosc init` writes. */
 export const starterFiles: LabeledSources = [
   ...[...linkedBuiltinTargets().clients.values()].map(
-    (client) => [`init --for ${client.name}`, starterEnsemble([client])] as const,
+    (client) => [`init --for ${client.name}`, starterEnsemble([client]).text] as const,
   ),
   ...[
     ["10.0.0.1"],
@@ -50,5 +50,5 @@ export const starterFiles: LabeledSources = [
     ["10.0.0.[1..40]"],
     ["alpha", "beta.example.com", "gamma"],
     ["2001:db8::[1..6]"],
-  ].map((nodes) => [`init --nodes ${nodes.join(" ")}`, starterFile(nodes)] as const),
+  ].map((nodes) => [`init --nodes ${nodes.join(" ")}`, starterFile({ nodes }).text] as const),
 ];

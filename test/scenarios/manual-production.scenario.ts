@@ -35,7 +35,7 @@ manualScenario("the manual: an upgrade", {}, async (reader) => {
   const { terminal, servers, checkout, edit, lab, run } = reader;
   await serveRepository(reader, servers);
   await serveTarballs(reader, [previous, version]);
-  await run(`mesosc init --for zookeeper --nodes '${network}.[1..3]' -o cluster.mesos`);
+  await run(`mesosc init --for zookeeper --nodes '${network}.[1..3]' --clients ${controllerAddress} -o cluster.mesos`);
   edit(checkout.read("cluster.mesos").replace(/^cluster .*/m, "$&\nssh { sudo = true }\ninstall = true"));
   adaptToLab(reader, previous);
   expect(await run("mesosc apply\nmesosc status --ssh")).toContain("in sync");

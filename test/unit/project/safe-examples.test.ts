@@ -51,6 +51,6 @@ test.each(["init", "init --for zookeeper", "init --for solr,prometheus"])(
   async (command) => {
     const { results } = await mesosc(command.split(" "));
     expect(results).toContain("ensemble main");
-    expect(risksOf(results.replaceAll(/# (?=firewall =|tls =|client \w+ a[st])/g, ""))).toEqual([]);
+    expect(risksOf(results.replaceAll(/# (?=tls =)/g, ""))).toEqual([]);
   },
 );

@@ -7,7 +7,7 @@ import { outputFile } from "../../project-bounds.ts";
 import { withExamples, type CliCommand } from "../../command.ts";
 import { UsageError, type ExitCode, type CliContext } from "../../../../compiler/cli-context.ts";
 import { clientNamed, loadTargets, withClients } from "../../load-targets.ts";
-import { firewallObstacle, scraperClient, starterEnsemble, starterFile, type StarterClient } from "./starter-file.ts";
+import { scraperClient, starterEnsemble, starterFile, type StarterClient } from "./starter-file.ts";
 import { repeatable, repeated, sharedFlag, single, type Flags } from "../../flags.ts";
 
 export const init: CliCommand = {
@@ -17,8 +17,8 @@ export const init: CliCommand = {
     command
       .option("--nodes <nodes...>", "host names, addresses or patterns, such as 10.0.0.[1..6]")
       .addOption(repeatable("--for <client>", "the ZooKeeper client to configure"))
-      .option("--production", "create an ensemble with installation, TLS, a firewall, metrics and backups")
-      .option("--clients <addresses...>", "the addresses or networks that the firewall admits")
+      .option("--production", "create an ensemble with installation, TLS, metrics and backups")
+      .option("--clients <addresses...>", "the addresses or networks that the firewall admits (default: the nodes)")
       .option("--os <name>", "the hosts' operating system (default: debian12)")
       .addOption(sharedFlag("-o, --output <file>"))
       .addOption(sharedFlag("--targets <dir>"));
@@ -26,7 +26,7 @@ export const init: CliCommand = {
       "mesosc init": "print an example for six hosts",
       "mesosc init --nodes 10.0.0.[11..15] -o cluster.mesos": "create a file for five hosts",
       "mesosc init --nodes alpha beta gamma": "use host names",
-      "mesosc init --clients 10.9.0.0/24": "add a firewall that admits your network",
+      "mesosc init --clients 10.9.0.0/24": "let your network through the firewall",
       "mesosc init --production --clients 10.30.0.0/24": "print an ensemble for blank hosts",
       "mesosc init --for kafka": "print a ZooKeeper ensemble for Kafka",
       "mesosc init --for solr --for clickhouse": "print one ensemble for several clients",
@@ -42,30 +42,22 @@ export const init: CliCommand = {
     const clients = await requestedClients(flags, cli);
     const os = await requestedOs(flags, cli);
     const admitted = flags["clients"] === undefined ? undefined : repeated(flags, "clients");
-    const production = flags["production"] === true ? { admitted } : undefined;
-    if (admitted !== undefined && production === undefined && clients.length > 0)
-      throw new UsageError("with --for, --clients requires --production", "add --production, or remove --clients");
-    const text =
-      clients.length === 0
-        ? starterFile(nodes, name, os, admitted)
-        : starterEnsemble(clients, nodes, name, os, production);
-    if ((production ?? admitted) !== undefined && firewallObstacle(nodes, os, admitted).length > 0)
-      cli.stderr.write(
-        "warning: the firewall is not enabled; a comment in the cluster block explains how to restrict the ports\n",
-      );
+    const isProduction = flags["production"] === true;
+    const options = { nodes, file: name, os, admitted };
+    const { text, warnings } =
+      clients.length === 0 ? starterFile(options) : starterEnsemble(clients, options, isProduction);
+    const warningLines = warnings.map((warning) => `warning: ${warning}\n`).join("");
     if (file === undefined) {
       cli.stdout.write(text);
+      cli.stderr.write(warningLines);
       return 0;
     }
     if (attempt(() => createFile(outputFile(file, cli.folder), text), "EEXIST") !== undefined) {
       throw new UsageError(`${escapeControls(file)} already exists`, "choose another name, or delete the file first");
     }
     const shown = escapeControls(file);
-    const next =
-      production === undefined
-        ? `enter your hosts, then run: mesosc compile ${shown} -o out/`
-        : `review its hosts and clients, then run: mesosc certs ${shown} && mesosc apply ${shown}`;
-    cli.stderr.write(`created ${shown}; ${next}\n`);
+    const next = isProduction ? `mesosc certs ${shown} && mesosc apply ${shown}` : `mesosc compile ${shown} -o out/`;
+    cli.stderr.write(`${warningLines}created ${shown}; review its hosts and clients, then run: ${next}\n`);
     return 0;
   },
 };

@@ -33,27 +33,32 @@ interface Host {
 /** The file name shown in the header when the file goes to standard output. */
 const defaultFile = "cluster.mesos";
 const defaultOs = "debian12";
-const exampleServers = ["10.0.0.[11..13]"];
 
-interface Production {
-  /** The clients' addresses, patterns or networks. By default, the firewall admits only the nodes. */
-  readonly admitted: readonly string[] | undefined;
+/** The flags of `init` that all starters share. */
+export interface StarterOptions {
+  /** Names, addresses or patterns. */
+  readonly nodes?: readonly string[] | undefined;
+  readonly file?: string | undefined;
+  readonly os?: string | undefined;
+  /** The clients' addresses, patterns or networks. Without them, the clients are declared at the servers' own nodes. */
+  readonly admitted?: readonly string[] | undefined;
 }
 
-/** With TLS and a firewall, every client must be declared, so this one replaces `plain`. */
+export interface Starter {
+  readonly text: string;
+  /** What the user still has to do about the firewall. */
+  readonly warnings: readonly string[];
+}
+
+/** With a firewall, every client must be declared, so this one replaces `plain`. */
 const application: StarterClient = { name: "app", title: "your application", path: "/app" };
 
 /**
- * A Mesos cluster. `nodes` are names, addresses or patterns. The first one, three or five hosts run ZooKeeper and the
- * masters, and the others run agents. If there are no others, the agents share the masters' hosts. The firewall
- * is enabled only with the `admitted` addresses, because it would otherwise block the user's `mesosc status`.
+ * A Mesos cluster. The first one, three or five hosts run ZooKeeper and the masters, and the others run agents.
+ * If there are no others, the agents share the masters' hosts.
  */
-export function starterFile(
-  nodes: readonly string[] = ["10.0.0.[11..16]"],
-  file = defaultFile,
-  os = defaultOs,
-  admitted?: readonly string[],
-): string {
+export function starterFile(options: StarterOptions = {}): Starter {
+  const { nodes = ["10.0.0.[11..16]"], file = defaultFile, os = defaultOs, admitted } = options;
   const hosts = hostsOf(nodes, (index, all) => {
     const masters = numberOfMasters(all);
     return index < masters ? `master${index + 1}` : `agent${index - masters + 1}`;
@@ -61,12 +66,14 @@ export function starterFile(
   const masters = hosts.slice(0, numberOfMasters(hosts.length));
   const rest = hosts.slice(masters.length);
   const agents = rest.length > 0 ? rest : masters;
-  return fill("cluster.hbs", {
+  const addresses = admitted === undefined ? selector(masters) : formatAddresses(admitted);
+  const firewall = chooseFirewall(nodes, os, admitted);
+  const text = fill("cluster.hbs", {
     commands: commandLines([], file, false),
     cluster: clusterName(file),
     ...describeSystem(os),
-    admitted: formatAddresses(admitted ?? []),
-    noFirewall: firewallObstacle(nodes, os, admitted),
+    firewall: firewall.lines,
+    addresses,
     nodes: nodeLines(masters, rest),
     version: zooKeeperVersion(),
     masters: selector(masters),
@@ -78,6 +85,7 @@ export function starterFile(
     agentsLackIp: lackIp(agents),
     frameworkNodes: selector(masters.slice(0, 2)),
   });
+  return { text, warnings: firewall.warnings };
 }
 
 /** Derives the cluster name from the file name, unless that is the default. */
@@ -118,13 +126,11 @@ export const scraperClient: StarterClient = {
 /** A ZooKeeper ensemble for Kafka or other clients. Every host runs ZooKeeper. */
 export function starterEnsemble(
   requested: readonly StarterClient[],
-  nodes: readonly string[] = exampleServers,
-  file = defaultFile,
-  os = defaultOs,
-  production?: Production,
-): string {
-  const isProduction = production !== undefined;
-  const clients = requested.map((each) => (isProduction && each.name === "plain" ? { ...each, ...application } : each));
+  options: StarterOptions = {},
+  isProduction = false,
+): Starter {
+  const { nodes = ["10.0.0.[11..13]"], file = defaultFile, os = defaultOs, admitted } = options;
+  const clients = requested.map((each) => (each.name === "plain" ? { ...each, ...application } : each));
   const hosts = hostsOf(nodes, (index) => `zk${index + 1}`);
   const count = hosts.length;
   if (count % 2 === 0) {
@@ -132,16 +138,17 @@ export function starterEnsemble(
     throw new UsageError("a ZooKeeper ensemble needs an odd number of hosts", help);
   }
   const settings = combinedSettings(clients);
-  const admitted = production?.admitted === undefined ? selector(hosts) : formatAddresses(production.admitted);
-  return fill("ensemble.hbs", {
+  const addresses = admitted === undefined ? selector(hosts) : formatAddresses(admitted);
+  const firewall = chooseFirewall(nodes, os, admitted);
+  const text = fill("ensemble.hbs", {
     cluster: clusterName(file, isProduction ? "prod" : undefined),
     ...describeSystem(os),
     isProduction,
-    noFirewall: isProduction ? firewallObstacle(nodes, os, production.admitted) : [],
-    admitted,
+    firewall: firewall.lines,
+    addresses,
     title: formatList(clients.map(({ title }) => title)),
     commands: commandLines(clients, file, isProduction),
-    clients: clientLines(clients, isProduction ? ` at ${admitted}` : ""),
+    clients: clientLines(clients, addresses),
     nodes: nodeLines(hosts),
     servers: selector(hosts),
     ids: serverIds(hosts, isProduction),
@@ -151,6 +158,7 @@ export function starterEnsemble(
     settings: settings.map(({ option, value, why }) => ({ option, value: valueLiteral(value), why })),
     hasCommands: settings.some(({ option }) => option === "4lw.commands.whitelist"),
   });
+  return { text, warnings: firewall.warnings };
 }
 
 /** The properties of the operating system that the templates depend on. A custom system is assumed to be current. */
@@ -165,37 +173,60 @@ function describeSystem(os: string) {
     hasCgroupsV2: (platform?.cgroups ?? "v2") === "v2",
     hasOldJava: Number(platform?.packages?.["java"] ?? Infinity) < oldestJava,
     hasPackage: packaged !== undefined && target !== undefined && !mustBeNamed(target, packaged),
-    canFirewall: platform === undefined || supportsFirewall(platform),
   };
 }
 
-/** The comment that replaces a firewall which the file can't enable. Empty if it can. */
-export function firewallObstacle(
-  nodes: readonly string[] = exampleServers,
-  os = defaultOs,
-  admitted: readonly string[] = nodes,
-): readonly string[] {
+interface FirewallChoice extends Pick<Starter, "warnings"> {
+  /** The lines in the cluster block. */
+  readonly lines: readonly string[];
+}
+
+/** Only a system that can't load the rules gets `none`. If an address is missing, `check` fails until the user enters it. */
+function chooseFirewall(nodes: readonly string[], os: string, admitted: readonly string[] | undefined): FirewallChoice {
   const platform = linkedBuiltinTargets().platforms.get(os);
-  if (platform !== undefined && !supportsFirewall(platform))
-    return [
-      `The ports are open: the kernel of ${platform.title} is too old for mesosc's firewall.`,
-      "Write your own rules from `mesosc ports`.",
-    ];
-  const settings = ["source_addresses = [10.0.0.0/24]", "firewall = nftables"];
+  if (platform !== undefined && !supportsFirewall(platform)) {
+    const reason = `the kernel of ${platform.title} is too old for mesosc's firewall`;
+    return {
+      lines: [
+        `# The ports are open, because ${reason}.`,
+        "# Restrict them with your own rules. `mesosc ports` lists the connections to allow.",
+        "firewall = none",
+      ],
+      warnings: [`the ports are open, because ${reason}; write your own rules from \`mesosc ports\``],
+    };
+  }
+
   const kinds = addressKinds(nodes);
-  if (kinds.includes("name"))
-    return [
-      "The ports are open, because a firewall can't admit hosts by name. To close them, enter the",
-      "addresses or networks of the hosts, and enable both lines. See `mesosc explain firewall`.",
-      ...settings,
-    ];
-  if (kinds.length > 1 || !kinds.every((kind) => addressKinds(admitted).includes(kind)))
-    return [
-      "The ports are open, because the addresses mix IPv4 and IPv6. To close them, enter the networks of both",
-      "kinds, here and for each client, and enable both lines. See `mesosc explain firewall`.",
-      ...settings,
-    ];
-  return [];
+  if (admitted !== undefined) requireFamilies(kinds, admitted);
+  const lines = [
+    "# Admits only the nodes and the declared clients to the cluster's ports, and doesn't affect SSH.",
+    "# The hosts need the package nftables. See `mesosc explain firewall`.",
+    "firewall = nftables",
+  ];
+  const warnings: string[] = [];
+  if (kinds.includes("name") || kinds.length > 1) {
+    const reason = kinds.includes("name") ? "can't match host names" : "needs IPv4 and IPv6 addresses for each node";
+    lines.push(
+      `# The firewall ${reason}, so enter the nodes' networks, and uncomment this line.`,
+      `# source_addresses = [10.0.0.0/24${kinds.includes("ipv6") ? ', "2001:db8::/64"' : ""}]`,
+    );
+    warnings.push(`the firewall ${reason}; enter the nodes' networks in \`source_addresses\``);
+  }
+  if (admitted === undefined)
+    warnings.push("the firewall admits only the cluster's own nodes; enter your clients' addresses, or pass --clients");
+  return { lines, warnings };
+}
+
+/** A client connects to a node from an address of the same family. */
+function requireFamilies(nodeKinds: readonly string[], admitted: readonly string[]): void {
+  const clientKinds = addressKinds(admitted);
+  const missing = nodeKinds.find((kind) => kind !== "name" && !clientKinds.includes(kind));
+  if (missing === undefined) return;
+  const family = missing === "ipv4" ? "IPv4" : "IPv6";
+  throw new UsageError(
+    `--clients has no ${family} address, so the firewall would block the clients from the ${family} nodes`,
+    `add the ${family} addresses that the clients connect from`,
+  );
 }
 
 /** `words` are lists of names, addresses, patterns or networks. */
@@ -218,15 +249,12 @@ function commandLines(clients: readonly StarterClient[], fileName: string, hasTl
   return Array.from(commands, ([command, description]) => `mesosc ${command.padEnd(width)}   ${description}`);
 }
 
-/** `plain` stands for any client, so there is nothing to declare. */
-function clientLines(clients: readonly StarterClient[], at: string): readonly string[] {
-  const declared = clients.filter(({ name }) => name !== "plain");
-  const width = Math.max(...declared.map(({ name, path }) => (path === undefined && at === "" ? 0 : name.length)));
+function clientLines(clients: readonly StarterClient[], addresses: string): readonly string[] {
+  const width = Math.max(...clients.map(({ name }) => name.length));
+  const head = (name: string): string => `client ${name.padEnd(width)} at ${addresses}`;
   return [
-    ...declared.flatMap(({ name, path }) =>
-      path === undefined ? [] : `client ${name.padEnd(width)}${at} { zk = main${path} }`,
-    ),
-    ...declared.flatMap(({ name, path }) => (path === undefined ? `client ${name.padEnd(width)}${at}`.trimEnd() : [])),
+    ...clients.flatMap(({ name, path }) => (path === undefined ? [] : `${head(name)} { zk = main${path} }`)),
+    ...clients.flatMap(({ name, path }) => (path === undefined ? head(name) : [])),
   ];
 }
 

@@ -1,4 +1,4 @@
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { linkedBuiltinTargets } from "../../../../../src/compiler/workspace/workspace.ts";
@@ -22,24 +22,26 @@ async function starter(flags: string): Promise<string> {
   return results;
 }
 
+const withSourceAddresses = (source: string): string => source.replace("# source_addresses", "source_addresses");
+
 const operators = "--clients 10.9.0.0/24";
 const targets = linkedBuiltinTargets();
 
 test.each([
   ...[3, 4, 7, 25].map((count) => `--nodes 10.0.0.[1..${count}] ${operators}`),
   ...[...targets.clients.keys()].flatMap((client) => [`--for ${client}`, `--for ${client} --production`]),
-  "--production --nodes 10.0.0.1,10.0.0.2,2001:db8::1",
-  "--production --clients fd00::/64",
-])("init %s has no problems, and compiles", async (flags) => {
-  expect(await codesIn(await starter(flags))).toEqual([]);
+  "",
+  `--for kafka ${operators}`,
+  "--production --nodes 2001:db8::[1..3] --clients fd00::/64",
+])("init %s has a firewall and no problems, and compiles", async (flags) => {
+  const source = await starter(flags);
+  expect(source).toMatch(/^ {2}firewall = nftables$/m);
+  expect(await codesIn(source)).toEqual([]);
 });
 
 test.each([
-  ["", ["tasks-unrestricted"], "# firewall = nftables"],
-  ["--clients fd00::/64", ["tasks-unrestricted"], "mix IPv4 and IPv6"],
   [`--nodes 10.0.0.[1..2] ${operators}`, ["ensemble-single", "masters-single"], "list three nodes"],
   ["--for kafka --nodes 10.0.0.1", ["ensemble-single"], "declare three nodes"],
-  ["--nodes alpha beta gamma", ["ip-missing", "tasks-unrestricted"], "at their IPv4 addresses"],
   ["--nodes 2001:db8::[1..3] --clients fd00::/64", ["ip-missing"], "at their IPv4 addresses"],
   [`--os rhel8 ${operators}`, ["version-end-of-life"], "with a newer `os`"],
   ["--os ubuntu14.04 --for kafka", ["java-unsupported"], 'home = "/opt/java"'],
@@ -78,28 +80,44 @@ test.each([[""], ["--for solr --os rhel9 --clients 10.30.0.0/24,10.9.0.[1..2] fd
   },
 );
 
-test.each([["--nodes zk[1..3].example.com"], ["--nodes alpha beta 10.0.0.3 --clients 10.30.0.0/24"], ["--os centos7"]])(
-  "--production %s reports that it leaves the firewall off, and `certs` accepts the file",
-  async (flags) => {
-    const folder = temporaryFolder();
-    const { messages } = await mesosc(`init --production -o cluster.mesos ${flags}`.split(" "), { folder });
-    expect(messages).toContain("the firewall is not enabled");
-    expect(await mesosc(["certs"], { folder })).toMatchObject({ exitCode: 0 });
-    expect(await mesosc(["check"], { folder })).toMatchObject({ exitCode: 0 });
-    expect(await mesosc(["fmt", "--check", "cluster.mesos"], { folder })).toMatchObject({ exitCode: 0 });
-  },
-);
+test.each([
+  ["", "master[1..3]"],
+  ["--for zookeeper", "zk[1..3]"],
+  ["--production", "zk[1..3]"],
+])("init %s invents no network for its clients, and warns that it admits only %s", async (flags, nodes) => {
+  const words = `init ${flags}`.trim().split(" ");
+  const { results, messages } = await mesosc(words);
+  expect(new Set(results.match(/(?<=^client .* at )\S+/gm))).toEqual(new Set([nodes]));
+  expect(messages).toContain("the firewall admits only the cluster's own nodes");
+  expect((await mesosc([...words, ...operators.split(" ")])).messages).toBe("");
+});
 
-test("the commented-out firewall for host names is valid", async () => {
-  const { results } = await mesosc(["init", "--production", "--nodes", "zk[1..3].example.com"]);
+test.each(["", "--for kafka", "--production"])("init %s says why CentOS 7 gets no firewall", async (flags) => {
   const folder = temporaryFolder();
-  writeFileSync(join(folder, "cluster.mesos"), results.replaceAll(/# (?=source_addresses|firewall =)/g, ""));
-  await mesosc(["certs"], { folder });
-  expect(await mesosc(["check", "--strict"], { folder })).toMatchObject({ exitCode: 0, results: "" });
+  const { messages } = await mesosc(`init --os centos7 -o cluster.mesos ${flags}`.trim().split(" "), { folder });
+  expect(messages).toContain("the ports are open, because the kernel of CentOS 7 is too old");
+  expect(await mesosc(["fmt", "--check", "cluster.mesos"], { folder })).toMatchObject({ exitCode: 0 });
+  const source = readFileSync(join(folder, "cluster.mesos"), "utf8");
+  expect(source).toMatch(/too old .*\n.*\n {2}firewall = none$/m);
+  await codesIn(source);
 });
 
 test.each([
-  ["--for kafka --clients 10.0.0.1", "requires --production"],
+  ["--production --nodes zk[1..3].example.com", []],
+  ["--production --nodes alpha beta 10.0.0.3 --clients 10.30.0.0/24", []],
+  ["--production --nodes 10.0.0.1,10.0.0.2,2001:db8::1", []],
+  ["--nodes alpha beta gamma", ["ip-missing"]],
+])("init %s keeps the firewall, and fails until the user enters the nodes' networks", async (flags, codes) => {
+  const { results: input, messages } = await mesosc(["init", ...flags.split(" ")]);
+  expect(messages).toContain("enter the nodes' networks in `source_addresses`");
+  expect((await mesosc(["check", "-"], { input })).results).toContain("error[firewall-source]");
+  expect((await mesosc(["fmt", "-"], { input })).results).toBe(input);
+  expect(await codesIn(withSourceAddresses(input))).toEqual(codes);
+});
+
+test.each([
+  ["--clients fd00::/64", "--clients has no IPv4 address"],
+  ["--for kafka --nodes 2001:db8::[1..3] --clients 10.0.0.1", "--clients has no IPv6 address"],
   ["--production --clients app.example.com", "invalid address"],
   ["--production --clients 10.0.0.0/33", "invalid address"],
   ["--os windows", "unknown operating system"],
@@ -107,8 +125,8 @@ test.each([
   expect((await mesosc(["init", ...flags.split(" ")])).messages).toContain(message);
 });
 
-test("the commented-out firewall, client and framework leave no problems", async () => {
-  const source = (await starter("")).replaceAll(/# (?=firewall =|client \w+ at|framework )/g, "");
+test("the commented-out framework leaves no problems", async () => {
+  const source = (await starter("")).replace(/# (?=framework )/, "");
   expect(source).toMatch(/^framework /m);
   expect(await codesIn(source.replace("tasks]", "tasks, marathon]"))).toEqual([]);
 });
@@ -122,7 +140,7 @@ test("the commented-out settings are valid", async () => {
 test.each([...targets.clients.keys()])("an ensemble for %s accepts host names and IPv6", async (client) => {
   // NiFi rejects IPv6 addresses, so `check` warns.
   for (const nodes of client === "nifi" ? ["a,b,c"] : ["a,b,c", "2001:db8::[1..3]"]) {
-    const input = await starter(`--for ${client} --nodes ${nodes}`);
+    const input = withSourceAddresses(await starter(`--for ${client} --nodes ${nodes}`));
     expect((await mesosc(["check", "--strict", "-"], { input })).messages).toBe("no problems found\n");
   }
 });
@@ -138,7 +156,7 @@ test("several clients are declared, and the ensemble satisfies all of them", asy
     ["--for", names.toReversed().join(), "--for", "solr"],
   ]) {
     const { results: input } = await mesosc(["init", ...flags]);
-    expect(input.match(/(?<=^client )\w+/gm)?.sort()).toEqual(names.toSorted());
+    expect(input.match(/(?<=^client )\w+/gm)?.sort()).toEqual([...names, "zkcli"].toSorted());
     expect(input.match(/maxClientCnxns = .*/g)).toEqual(["maxClientCnxns = 2000"]);
     expect((await mesosc(["check", "--strict", "-"], { input })).results).toBe("");
     expect((await mesosc(["fmt", "-"], { input })).results).toBe(input);

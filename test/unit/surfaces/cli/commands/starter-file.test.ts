@@ -5,6 +5,7 @@ import { noSettings } from "../../../../../src/compiler/settings/settings.ts";
 import { analysisOf } from "../../../../helpers/analyze.ts";
 import { targets } from "../../../../helpers/init.ts";
 
+const textFor = (nodes: readonly string[]): string => starterFile({ nodes }).text;
 const line = (text: string, start: string) => text.split("\n").find((each) => each.startsWith(start));
 
 test.each([
@@ -15,33 +16,33 @@ test.each([
   [7, "masters on master[1..3] {"],
   [40, "masters on master[1..5] {"],
 ])("%d hosts: %s", (count, masters) => {
-  expect(line(starterFile([`10.0.0.[1..${count}]`]), "masters")).toBe(masters);
+  expect(line(textFor([`10.0.0.[1..${count}]`]), "masters")).toBe(masters);
 });
 
 test("host names are kept", () => {
-  const text = starterFile(["alpha", "beta.example.com"]);
+  const text = textFor(["alpha", "beta.example.com"]);
   expect(line(text, "node alpha")).toBe('node alpha at "alpha"');
   expect(line(text, "node beta")).toBe('node beta  at "beta.example.com"');
 });
 
 test("lists, patterns and repeated flags are equivalent", () => {
-  expect(starterFile(["10.0.0.1,10.0.0.2", "10.0.0.3"])).toBe(starterFile(["10.0.0.[1..3]"]));
+  expect(textFor(["10.0.0.1,10.0.0.2", "10.0.0.3"])).toBe(textFor(["10.0.0.[1..3]"]));
 });
 
 test("without other hosts, the masters also run agents", () => {
-  expect(line(starterFile(["10.0.0.[1..3]"]), "agents")).toBe("agents on master[1..3] {");
+  expect(line(textFor(["10.0.0.[1..3]"]), "agents")).toBe("agents on master[1..3] {");
 });
 
 test.each([["10.0.0.1", "10.0.0.1"], ["10.0.0.[1..", ""], ["what is this"], ["10.0.0.300"]])(
   "%j %j is a usage error",
   (...nodes) => {
-    expect(() => starterFile(nodes.filter(Boolean))).toThrow(UsageError);
+    expect(() => textFor(nodes.filter(Boolean))).toThrow(UsageError);
   },
 );
 
 test("a list can have spaces, and a range of addresses with a hyphen is not a host name", () => {
-  expect(starterFile(["10.0.0.1, 10.0.0.2"])).toBe(starterFile(["10.0.0.1", "10.0.0.2"]));
-  expect(() => starterFile(["10.0.0.11-13"])).toThrow("invalid pattern 10.0.0.11-13");
+  expect(textFor(["10.0.0.1, 10.0.0.2"])).toBe(textFor(["10.0.0.1", "10.0.0.2"]));
+  expect(() => textFor(["10.0.0.11-13"])).toThrow("invalid pattern 10.0.0.11-13");
 });
 
 test.each(
@@ -50,9 +51,9 @@ test.each(
     [os, "host[57..59]"],
   ]),
 )("on %s with %s, nothing is assumed, also with Marathon, whose tasks don't run as root", (os, nodes) => {
-  const mesos = starterFile([nodes], undefined, os).replace("# framework marathon", "framework marathon");
+  const mesos = starterFile({ nodes: [nodes], os }).text.replace("# framework marathon", "framework marathon");
   expect(line(mesos, "framework")).toContain("mesos_user = nobody");
-  for (const text of [mesos, starterEnsemble([], [nodes], undefined, os)]) {
+  for (const text of [mesos, starterEnsemble([], { nodes: [nodes], os }).text]) {
     const { cluster, diagnostics } = analysisOf(text, { settings: noSettings });
     expect(diagnostics.filter(({ code }) => code.isAssumption === true || code.code === "account-missing")).toEqual([]);
     expect(cluster?.ensembles[0]?.members[0]?.release).not.toMatch(/^3\.4\./);
