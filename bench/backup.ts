@@ -45,7 +45,7 @@ process.on("exit", () => rmSync(folder, { recursive: true, force: true }));
 process.on("SIGINT", () => process.exit(130));
 
 async function writeScript(): Promise<void> {
-  const text = `cluster bench { os = debian12 }
+  const text = `cluster bench { os = debian12  firewall = none }
 node zk at 127.56.1.1
 # mesosc: allow ensemble-single only its files are used
 ensemble main on zk { clientPort = 22181  dataDir = "${folder}/data"  backup { to = "${folder}/to" } }`;

@@ -23,6 +23,7 @@ export function clusterOf(nodes) {
   return `# ${nodes} nodes.
 cluster bench {
   os = debian12
+  firewall = none
   versions { mesos = 1.11.0  marathon = 1.11.24 }
 }
 
@@ -113,7 +114,7 @@ agents a${index + 1} on n${index + 1} {
   resources { cpus = ${1 + (index % 32)}  mem = 30GB }
 }`,
   );
-  return `cluster roles { os = debian12  versions { mesos = 1.11.0 } }
+  return `cluster roles { os = debian12  firewall = none  versions { mesos = 1.11.0 } }
 node master[1..5] at 10.0.0.[1..5]
 ensemble main on master[1..5] { tickTime = 2000  initLimit = 10  syncLimit = 5 }
 masters on master[1..5] { work_dir = "/var/lib/mesos" }
@@ -129,6 +130,7 @@ export function racksOf({ racks = 40, nodes = 30 } = {}) {
   const main = `# One data center; each rack has its own file.
 cluster racks {
   os = debian12
+  firewall = none
   versions { mesos = 1.11.0  marathon = 1.11.24 }
 }
 

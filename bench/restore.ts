@@ -13,7 +13,7 @@ process.on("exit", () => rmSync(folder, { recursive: true, force: true }));
 process.on("SIGINT", () => process.exit(130));
 
 /** Without Java, the host skips the load check, which backup.ts measures. */
-const cluster = `cluster bench { os = debian12 }
+const cluster = `cluster bench { os = debian12  firewall = none }
 node zk at 127.0.0.1
 # mesosc: allow ensemble-single one host is measured
 ensemble main on zk { dataDir = "/srv/data"  dataLogDir = "/srv/logs"  jvm { home = "/nonexistent" } }

@@ -22,6 +22,7 @@ const network = "10.84.0";
 
 const clusterFile = `cluster bench {
   os = debian12
+  firewall = none
   init = sysv
   versions { mesos = ${versionsInUse.mesos} }
 }

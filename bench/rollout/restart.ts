@@ -32,7 +32,7 @@ export const slowRoundTrip = 100;
 
 const addresses = { z1: "10.82.0.1", z2: "10.82.0.2", z3: "10.82.0.3" };
 
-const clusterFile = `cluster bench { os = debian12 }
+const clusterFile = `cluster bench { os = debian12  firewall = none }
 node z[1..3] at 10.82.0.[1..3]
 ensemble main on z* { jvm { heap = 128MB } }
 `;

@@ -22,6 +22,7 @@ const network = "10.83.0";
 
 const clusterFile = `cluster bench {
   os = debian12
+  firewall = none
   init = sysv
   versions { mesos = 1.4.1 }
 }

@@ -6,7 +6,6 @@ import { scaledSeconds } from "../helpers/timeouts.ts";
 import { mainProcess } from "../e2e/boot/services.ts";
 import { daemonsRoot } from "../integration/simulators/real-daemons.ts";
 import { assertFailed } from "./harness/assertions.ts";
-import { controllerAddress } from "./harness/cluster-files.ts";
 import { defaultTimeout } from "./harness/driver.ts";
 import { shortenValidity } from "./harness/expiry.ts";
 import { shell, waitFor } from "./harness/hosts.ts";
@@ -61,14 +60,12 @@ describe.skipIf(daemonsRoot === undefined)("real daemons", () => {
     "the README's cluster starts with TLS and a firewall, and renews its certificates",
     { open: (log) => openBlankCluster(log, ["marathon"]) },
     async (cluster) => {
-      const file =
-        `${readmeCluster()}client operators at ${controllerAddress} { uses = [main, masters, agents, marathon] }\n`
-          .replace("debian12", "debian12  firewall = nftables")
-          // The simulators have no TLS, so this takes whichever real Mesos is installed.
-          .replace(readmeVersions.mesos, daemonVersions.mesos)
-          .replace(/^agents .*/m, `$& { ${launcher} }`)
-          .replaceAll(/^(?:ensemble|masters|agents|framework) [^{\n]*$/gm, "$& { }")
-          .replaceAll(/^(?:ensemble|masters|agents|framework) [^{]*\{/gm, `$& ${tls} `);
+      const file = readmeCluster()
+        // The simulators have no TLS, so this takes whichever real Mesos is installed.
+        .replace(readmeVersions.mesos, daemonVersions.mesos)
+        .replace(/^agents .*/m, `$& { ${launcher} }`)
+        .replaceAll(/^(?:ensemble|masters|agents|framework) [^{\n]*$/gm, "$& { }")
+        .replaceAll(/^(?:ensemble|masters|agents|framework) [^{]*\{/gm, `$& ${tls} `);
       await issue(cluster, "", file);
       assertCompleted(await rollOutFile(cluster, file));
       await startApps(cluster.lab, marathonUrl);

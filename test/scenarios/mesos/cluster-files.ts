@@ -3,7 +3,7 @@ import assert from "node:assert";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { clusterdVersion, contractVersions, java8Home, packagesOf } from "../../integration/simulators/real-daemons.ts";
-import { addresses, network, nodeRange } from "../harness/cluster-files.ts";
+import { addresses, controllerAddress, network, nodeRange } from "../harness/cluster-files.ts";
 
 export const daemonVersions = contractVersions;
 
@@ -71,7 +71,7 @@ framework chronos on z3 {
 
 export const readmeVersions = { ...contractVersions, mesos: clusterdVersion };
 
-/** The README's Mesos cluster, with the addresses and the number of agents of the scenarios. */
+/** The README's Mesos cluster, with the addresses and the number of agents of the scenarios. Its firewall admits the controller. */
 export function readmeCluster(): string {
   const readme = readFileSync(join(import.meta.dirname, "../../../README.md"), "utf8");
   const [, source = ""] = /```mesos\n(# file: cluster\.mesos\n[^]*?)```/.exec(readme) ?? [];
@@ -79,5 +79,6 @@ export function readmeCluster(): string {
   return source
     .replaceAll(/ *#.*/g, "")
     .replace(/node m\[.*/, `node m[1..3] at ${network}.[1..3]`)
-    .replace(/node a\[.*/, `node a[1..2] at ${network}.[4..5]`);
+    .replace(/node a\[.*/, `node a[1..2] at ${network}.[4..5]`)
+    .replace("10.9.0.0/24", controllerAddress);
 }

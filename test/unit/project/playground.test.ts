@@ -3,7 +3,8 @@ import { expect, test } from "vitest";
 import { compile } from "../../../site/client/compile.ts";
 import { firstCluster } from "../../../site/playground.ts";
 
-const before = "cluster example { os = debian12 }\nnode zk[1..3] at 10.0.0.[1..3]\nensemble main on zk*\n";
+const before =
+  "cluster example { os = debian12  firewall = none }\nnode zk[1..3] at 10.0.0.[1..3]\nensemble main on zk*\n";
 
 async function resultOf(text: string) {
   return (await compile({ state: { files: { "cluster.mesos": text }, before } })).result;

@@ -11,17 +11,21 @@ import type { FilePosition } from "../session.ts";
 const starters: readonly Pick<Suggestion, "label" | "documentation" | "snippet">[] = [
   {
     label: "cluster with a ZooKeeper ensemble",
-    documentation: "Three ZooKeeper servers. Write their addresses after `at`, such as `10.0.0.[11..13]`.",
-    snippet: `cluster \${1:zk} { os = \${2:debian13} }
+    documentation:
+      "Three ZooKeeper servers behind a firewall. After each `at`, write the addresses of the servers, such as `10.0.0.[11..13]`, or the network of a client, such as `10.30.0.0/24`.",
+    snippet: `cluster \${1:zk} { os = \${2:debian13}  firewall = nftables }
 node \${3:zk}[\${4:1..3}] at $5
-ensemble main on \${3:zk}*$0`,
+ensemble main on \${3:zk}*
+client \${6:app} at $7 { zk = main/\${6:app} }
+client operators at $8 { uses = [main] }$0`,
   },
   {
     label: "cluster with Mesos and Marathon",
     documentation:
-      "Three masters with ZooKeeper, agents, and Marathon. Write the addresses after each `at`, such as `10.0.0.[11..13]`.",
+      "Three masters with ZooKeeper, agents, and Marathon, behind a firewall. After each `at`, write the addresses of the nodes, such as `10.0.0.[11..13]`, or the network of the operators, such as `10.9.0.0/24`.",
     snippet: `cluster \${1:prod} {
   os = \${2:debian12}
+  firewall = nftables
   versions { mesos = \${3:1.11.0-0.9.0}  marathon = \${4:1.9.109} }
 }
 
@@ -31,7 +35,9 @@ node \${8:a}[\${9:1..3}] at $10
 ensemble main on \${5:m}*
 masters on \${5:m}*
 agents on \${8:a}*
-framework marathon on \${5:m}[1..2] { mesos_user = nobody }$0`,
+framework marathon on \${5:m}[1..2] { mesos_user = nobody }
+
+client operators at $11 { uses = [main, masters, agents, marathon, tasks] }$0`,
   },
 ];
 

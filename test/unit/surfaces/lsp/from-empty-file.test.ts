@@ -12,11 +12,22 @@ const [ensemble = "", mesos = ""] = [...readme.matchAll(/```mesos\n([^`]*)```/g)
 
 const [ensembleStarter, mesosStarter] = ["cluster with a ZooKeeper ensemble", "cluster with Mesos and Marathon"];
 
+async function declareOperators(writer: Writer, uses: string): Promise<void> {
+  writer.moveTo(/$/, "\n");
+  await writer.complete("client", { 1: "operators", 0: "10.9.0.0/24 {}" });
+  writer.moveTo(/client operators.*\{/);
+  await writer.complete("uses", { 0: `[${uses}]` });
+}
+
 const steps: Readonly<Record<string, readonly [example: string, write: (writer: Writer) => Promise<unknown>]>> = {
-  "ensemble-starter": [ensemble, (writer) => writer.complete(ensembleStarter, { 5: "10.0.0.[11..13]" })],
+  "ensemble-starter": [
+    ensemble,
+    (writer) => writer.complete(ensembleStarter, { 5: "10.0.0.[11..13]", 7: "10.30.0.0/24", 8: "10.9.0.0/24" }),
+  ],
   "mesos-starter": [
     mesos,
-    (writer) => writer.complete(mesosStarter, { 7: "10.0.0.[11..13]", 9: "1..20", 10: "10.0.0.[21..40]" }),
+    (writer) =>
+      writer.complete(mesosStarter, { 7: "10.0.0.[11..13]", 9: "1..20", 10: "10.0.0.[21..40]", 11: "10.9.0.0/24" }),
   ],
   "ensemble-steps": [
     ensemble,
@@ -28,6 +39,13 @@ const steps: Readonly<Record<string, readonly [example: string, write: (writer: 
       writer.moveTo(/\{/);
       await writer.complete("os");
       await writer.complete("debian13");
+      writer.moveTo(/debian13/, "  ");
+      await writer.complete("firewall", { 0: "nftables" });
+      writer.moveTo(/$/, "\n");
+      await writer.complete("client", { 1: "app", 0: "10.30.0.0/24 {}" });
+      writer.moveTo(/client app.*\{/);
+      await writer.complete("zk", { 0: "main/app" });
+      await declareOperators(writer, "main");
     },
   ],
   "mesos-steps": [
@@ -36,6 +54,8 @@ const steps: Readonly<Record<string, readonly [example: string, write: (writer: 
       await writer.complete("cluster", { 1: "prod" });
       await writer.complete("os", { 0: "debian12" });
       writer.moveTo(/debian12/, "\n  ");
+      await writer.complete("firewall", { 0: "nftables" });
+      writer.moveTo(/nftables/, "\n  ");
       await writer.complete("mesos", { 0: "1.11.0-0.9.0" });
       writer.moveTo(/0\.9\.0 \}/, "\n  ");
       await writer.complete("marathon", { 0: "1.9.109" });
@@ -53,6 +73,7 @@ const steps: Readonly<Record<string, readonly [example: string, write: (writer: 
       writer.moveTo(/framework.*/, " {}");
       writer.moveTo(/framework.*\{/);
       await writer.complete("mesos_user", { 0: "nobody" });
+      await declareOperators(writer, "main, masters, agents, marathon, tasks");
     },
   ],
 };
@@ -99,6 +120,7 @@ test.each([ensembleStarter, mesosStarter])("without snippets, `%s` lacks only it
   expect(new Set(writer.errors())).toEqual(new Set(["syntax-error"]));
   writer.fill("10.0.0.[1..3]");
   writer.fill("10.0.1.[1..3]");
+  writer.fill("10.0.2.[1..3]");
   expect(writer.errors()).toEqual([]);
 });
 

@@ -71,8 +71,9 @@ export function createWriter(start: string, { name = "cluster.mesos", others, ..
       if (action === undefined) throw new Error(`${title} is not offered in ${marked}`);
       return change(title, edited(text(), (action.edit?.documentChanges?.[0] as TextDocumentEdit).edits as TextEdit[]));
     },
-    /** Types the addresses that a fix left out. */
-    fill: (addresses: string): string => change(`type \`${addresses}\``, text().replace(/(?<= at )$/m, addresses)),
+    /** Types the addresses that a fix or a starter left out. */
+    fill: (addresses: string): string =>
+      change(`type \`${addresses}\``, text().replace(/(?<= at )(?=$| \{)/m, addresses)),
     /** Puts the cursor after the first match, and presses space or Enter. */
     moveTo(after: RegExp, blank = ""): void {
       marked = text().replace(after, `$&${blank}${cursor}`);
