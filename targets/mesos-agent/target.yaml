@@ -334,6 +334,8 @@ identity:
 traits:
   counts-gpus:
     - { since: 1.0.0 }
+  replaces-executor-address: # apache/mesos@0.26.0: src/slave/containerizer/containerizer.cpp (executorEnvironment)
+    - { until: 0.25.1 }
   reads-digits-as-booleans:
     - {}
 

@@ -58,6 +58,7 @@ ports:
     fallback: 53
     unless: { option: dnsOn, is: "false" }
   - setting: httpPort
+    address: httpListener
     purpose: HTTP
     serves: nodes
     fallback: 8123

@@ -6,13 +6,14 @@ import { launchOf } from "../model/launch.ts";
 import { instanceSuffix, layoutOf } from "../model/layout-of.ts";
 import { serviceUser } from "../model/service-user.ts";
 import { installationOf, type Installation } from "./installation.ts";
+import { ipv4Of } from "../model/network/loopback.ts";
 
 const placeholders = new Map<string, (installation: Installation) => string | undefined>([
   ["instance", ({ member }) => instanceSuffix(member.role.instance)],
   ["service", ({ layout }) => layout.service.name],
   ["node", ({ member }) => member.node.name],
   ["libmesos", ({ cluster, member }) => libmesosOn(cluster, member)],
-  ["ipv4", ({ member: { node } }) => (node.address?.kind === "ipv4" ? node.address.text : undefined)],
+  ["ipv4", ({ member: { node } }) => ipv4Of(node)],
   ["release", ({ member }) => member.release],
   ["prefix", prefixOf],
   ["executable", ({ member }) => launchOf(member)?.executable],

@@ -98,7 +98,10 @@ export interface CgroupsLimit extends Conditional {
 export interface PortFacts extends Conditional {
   /** The option, environment variable or Java property with the port number. */
   readonly setting: SettingName;
-  /** The option with the listen address. Defaults to all addresses. */
+  /**
+   * The option with the listen address, which mesosc sets on a node at a loopback address. The main port defaults to the health
+   * check's `address`, and the others to all addresses.
+   */
   readonly address?: OptionName;
   /** The purpose, for messages: `clients`, `admin server`. */
   readonly purpose: SingleLine;
@@ -163,6 +166,8 @@ export interface SecretLeak extends Conditional {
 export interface Traits {
   /** Does not start if the number of GPUs in `resources` differs from the number of listed devices. */
   readonly "counts-gpus"?: NonEmpty<VersionRange>;
+  /** With `executor_environment_variables`, executors don't get the agent's `LIBPROCESS_IP`. */
+  readonly "replaces-executor-address"?: NonEmpty<VersionRange>;
   /** With authentication between servers, an observer can't join voters that have higher IDs. */
   readonly "authenticates-only-observers-with-higher-ids"?: NonEmpty<VersionRange>;
   /** In FIPS mode, servers can authenticate to each other only with Kerberos. */

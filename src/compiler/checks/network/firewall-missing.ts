@@ -6,6 +6,8 @@ import { listRequiredSchemes } from "../../model/clients/client-credentials.ts";
 import { membersOf, type Cluster, type Member, type Node, type Role } from "../../model/cluster.ts";
 import { isNameSet } from "../../model/option-values.ts";
 import { roleTitle } from "../../model/role-title.ts";
+import { findUnboundListener } from "../../model/network/bindings.ts";
+import { loopbackAddressOf } from "../../model/network/loopback.ts";
 import { declareCheck } from "../check.ts";
 import { addClusterSetting } from "../fixes.ts";
 import { firewallAdvice, oldestKernel, supportsFirewall } from "./firewall-advice.ts";
@@ -20,7 +22,7 @@ export default declareCheck({
   title: "cluster that doesn't say who may connect",
   why: `By default, ZooKeeper and Mesos accept every connection. Anyone who can reach ZooKeeper can read and change all of its data, and anyone who can reach Mesos can run commands as root on the agents. A firewall prevents that, but it also blocks every client that isn't declared. Neither choice is safe for every cluster, so \`firewall\` has no default.
 
-Set \`firewall = nftables\` in the cluster block, and declare the clients. If something else restricts the ports, such as a security group or your own rules, set \`firewall = none\`. A node's block can override either value.
+Set \`firewall = nftables\` in the cluster block, and declare the clients. If something else restricts the ports, such as a security group or your own rules, set \`firewall = none\`. A node's block can override either value. A node needs neither if all of its listeners are bound to a loopback address, which is the default for a node at 127.0.0.1.
 
 If the cluster was deployed without \`firewall\`, \`firewall = none\` changes no file on its hosts. The commands that you may need in an outage, such as \`status\`, \`restart\` and \`restore\`, work in spite of this error.`,
   bad: `
@@ -41,7 +43,8 @@ client kafka at 10.30.0.0/24`,
     if (first === undefined) return;
 
     const isSetElsewhere = cluster.nodes.some(({ lacksFirewall }) => lacksFirewall !== true);
-    const scope = isSetElsewhere ? ` for ${formatList(nodes.map(({ name }) => name))}` : "";
+    const where = isSetElsewhere ? ` for ${formatList(nodes.map(({ name }) => name))}` : "";
+    const scope = where + describeUnbound(open.flatMap(({ members }) => members));
     const roles = open.map(({ role }) => role);
     const firewall = firewallAdvice(cluster, nodes);
     yield {
@@ -56,7 +59,17 @@ client kafka at 10.30.0.0/24`,
 });
 
 function lacksStatement(role: Role, member: Member, cluster: Cluster): boolean {
-  return member.node.lacksFirewall === true && !needsNoStatement(role, member, cluster);
+  if (member.node.lacksFirewall !== true || findUnboundListener(member) === undefined) return false;
+  return !needsNoStatement(role, member, cluster);
+}
+
+/** On a loopback node, the user expects every port to be bound: ", and port 10000 (API) of framework m3s isn't …". */
+function describeUnbound(members: readonly Member[]): string {
+  const member = members.find(({ node }) => loopbackAddressOf(node) !== undefined);
+  const listener = member && findUnboundListener(member);
+  if (member === undefined || listener === undefined) return "";
+  const port = listener.port === undefined ? "a port" : `port ${listener.port}`;
+  return `, and ${port} (${listener.purpose}) of ${roleTitle(member.role)} isn't bound to loopback`;
 }
 
 /** Whether the member's ports are safe without a firewall. */

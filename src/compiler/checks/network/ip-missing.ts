@@ -2,7 +2,7 @@
 import { formatList } from "../../diagnostics/wording.ts";
 import { type Member, type Role, settingOf } from "../../model/cluster.ts";
 import { nodeNames, roleTitle } from "../../model/role-title.ts";
-import { isWildcard } from "../../model/network/loopback.ts";
+import { isLoopback, isWildcard } from "../../model/network/loopback.ts";
 import { settingSpan } from "../../model/spans.ts";
 import { findOption } from "../../link/roles/option-lookup.ts";
 import { advise, assignment, either, type Help } from "../../diagnostics/advice.ts";
@@ -100,10 +100,12 @@ function adviseAdvertising(role: Role, members: readonly Member[]): Help | undef
 /** Neither an option nor a libprocess variable sets the IPv4 address of the service. */
 function lacksIp(member: Member): boolean {
   const { address, platform } = member.node;
+  const mayResolveToLoopback = address?.kind === "name" && platform.ownName === "loopback" && !isLoopback(address.text);
+  // A node at `::1` listens on 127.0.0.1, but its `hostname` is still the IPv6 address, so a derived `ip` doesn't count.
   return (
-    (address?.kind === "ipv6" || (address?.kind === "name" && platform.ownName === "loopback")) &&
+    (address?.kind === "ipv6" || mayResolveToLoopback) &&
     !["ip", "ip_discovery_command", "advertise_ip"].some(
-      (key) => settingOf(member, key) !== undefined || member.invalidOptions.has(key),
+      (key) => settingOf(member, key)?.keySpan !== undefined || member.invalidOptions.has(key),
     ) &&
     !member.environment.some(({ name }) => name === "LIBPROCESS_IP" || name === "LIBPROCESS_ADVERTISE_IP")
   );

@@ -23,6 +23,7 @@ import type { EffectiveSettings } from "./cascade.ts";
 import type { RoleContext, SettingSource, ZkOrigin } from "./context.ts";
 import { readEnvironment } from "./sections.ts";
 import { findOption } from "./option-lookup.ts";
+import { ipv4Of, isLoopbackAddress } from "../../model/network/loopback.ts";
 
 interface Derivation {
   readonly option: Option;
@@ -223,11 +224,14 @@ function deriveForNode(
     return cgroups === "v2" ? { value: valueFor(option, "false"), origin: cgroupsOrigin(platform) } : undefined;
   }
   if (from !== "node-name" && invalidKeys.has("address")) return "invalid";
-  if (from === "node-ip" && address?.kind !== "ipv4") return undefined;
+  if (from === "node-ip") {
+    const ip = ipv4Of(node);
+    return ip === undefined ? undefined : { value: valueFor(option, ip), origin: addressOrigin(address?.span ?? span) };
+  }
   if (from === "own-name-is-loopback") {
     // This sets `quorumListenOnAllIPs`. Debian and Ubuntu map a host's own name to 127.0.1.1, so a ZooKeeper server that is
-    // listed by name would otherwise listen for its peers only there.
-    const isLoopback = address?.kind === "name" && platform.ownName === "loopback";
+    // listed by name would otherwise listen for its peers only there. A node at `localhost` is meant to.
+    const isLoopback = address?.kind === "name" && platform.ownName === "loopback" && !isLoopbackAddress(address);
     return isLoopback ? { value: valueFor(option, "true"), origin: addressOrigin(address.span) } : undefined;
   }
   return from === "node-name" || address === undefined

@@ -10,6 +10,7 @@ import { createFeaturesReader, withFeatureOptions } from "./features.ts";
 import type { RoleDraft } from "./roles.ts";
 import { createSectionsReader, type Sections } from "./sections.ts";
 import { createSettingsReader, type OptionSettings } from "./read-options.ts";
+import { withLoopbackBindings } from "./loopback-bindings.ts";
 
 /** Appends the members to `members`, which is the role's own list. */
 export function addMembers(
@@ -42,7 +43,9 @@ export function addMembers(
       ...sections,
       ...membershipOf(draft),
     };
-    members.push(withAuthentication(withFeatureOptions(member, context), effective, draft, context));
+    members.push(
+      withLoopbackBindings(withAuthentication(withFeatureOptions(member, context), effective, draft, context)),
+    );
   }
 }
 

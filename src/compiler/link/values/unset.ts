@@ -1,10 +1,11 @@
 // The word `unset`, which omits an option or a variable that mesosc would otherwise set.
 import { memoize } from "../../../support/memoize.ts";
-import { optionsVariable } from "../../model/java/java-environment.ts";
+import { jmxBindingVariable, optionsVariable } from "../../model/java/java-environment.ts";
 import { isUnset } from "../../syntax/literal-value.ts";
 import { featureVariables } from "../../targets/facts/feature-variables.ts";
 import type { DaemonTarget, Targets } from "../../targets/target.ts";
 import type { Entry } from "./blocks.ts";
+import { addressOptionsOf } from "../../model/network/bindings.ts";
 
 /** For any other option, `unset` is an ordinary word. */
 export function unsetsOption({ value }: Entry, option: string, target: DaemonTarget): boolean {
@@ -12,11 +13,13 @@ export function unsetsOption({ value }: Entry, option: string, target: DaemonTar
 }
 
 /** The options that mesosc sets, and log directories, where `unset` means no log files. */
-export function canUnsetOption(option: string, { derived, features, logDirectories }: DaemonTarget): boolean {
+export function canUnsetOption(option: string, target: DaemonTarget): boolean {
+  const { derived, features, logDirectories } = target;
   const ofFeatures = Object.values(features).flatMap(({ sets = [] }) => sets);
   return (
     Object.hasOwn(derived, option) ||
     logDirectories.includes(option) ||
+    addressOptionsOf(target).includes(option) ||
     ofFeatures.some((each) => each.option === option)
   );
 }
@@ -32,7 +35,7 @@ export function canUnsetVariable(key: string, target: DaemonTarget, targets: Tar
 
 /** Excludes reserved variables, which the generated files depend on. */
 const generatedVariables = memoize(({ packagings }: DaemonTarget): ReadonlySet<string> => {
-  const names = new Set([optionsVariable]);
+  const names = new Set([optionsVariable, jmxBindingVariable]);
   for (const { service, reservedVariables = [] } of Object.values(packagings).flat()) {
     for (const name of Object.keys(service.environment ?? {}))
       if (reservedVariables.every((reserved) => reserved.name !== name)) names.add(name);

@@ -10,6 +10,9 @@ import { hasUnit, isSecretVariable } from "../unit-directives.ts";
 /** Only Java 9 and newer read this variable, so the same files also work on a host with Java 8, which rejects `--add-opens`. */
 export const optionsVariable = "JDK_JAVA_OPTIONS";
 
+/** Binds remote JMX on a loopback node. Java reads this variable with every start script, and the command line overrides it. */
+export const jmxBindingVariable = "JAVA_TOOL_OPTIONS";
+
 export const defaultSearchPath = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
 type Variables = readonly EnvironmentVariable[];

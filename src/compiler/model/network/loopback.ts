@@ -1,5 +1,5 @@
 // Recognizes addresses that other hosts cannot reach.
-import type { Address } from "../cluster.ts";
+import type { Address, Node } from "../cluster.ts";
 
 /** Matches every loopback address; rejects most others quickly. */
 const hint = /127|1\]?\.?$|localhost|loopback/i;
@@ -21,6 +21,18 @@ export function isLoopback(address: string): boolean {
 /** `isLoopback` for a node's address. */
 export function isLoopbackAddress({ kind, text }: Address): boolean {
   return kind === "ipv4" ? text.startsWith("127.") : isLoopback(text);
+}
+
+/** The node's address, or else its name, if that is a loopback address. */
+export function loopbackAddressOf({ address, name }: Node): string | undefined {
+  if (address === undefined) return isLoopback(name) ? name : undefined;
+  return isLoopbackAddress(address) ? address.text : undefined;
+}
+
+/** The address for Mesos, which supports only IPv4. For a node at `localhost` or `::1`, it is 127.0.0.1. */
+export function ipv4Of(node: Node): string | undefined {
+  if (node.address?.kind === "ipv4") return node.address.text;
+  return loopbackAddressOf(node) === undefined ? undefined : "127.0.0.1";
 }
 
 /** 0.0.0.0 and `::`, which listen on all addresses of a host. */

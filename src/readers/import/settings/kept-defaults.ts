@@ -2,10 +2,9 @@
 //
 // `daemon` was read from a host. `member` is the same daemon in a draft of the cluster file, with the derived options.
 import type { Option } from "../../../compiler/catalog/option.ts";
-import { isIPv4 } from "../../../compiler/catalog/ip-address.ts";
 import type { Member, Setting as MemberSetting } from "../../../compiler/model/cluster.ts";
 import { hasUnsafeDefault, isRequired } from "../../../compiler/model/conditions.ts";
-import { environmentOf, optionsVariable } from "../../../compiler/model/java/java-environment.ts";
+import { environmentOf, jmxBindingVariable, optionsVariable } from "../../../compiler/model/java/java-environment.ts";
 import { layoutOf } from "../../../compiler/model/layout-of.ts";
 import { optionOf } from "../../../compiler/model/member-settings.ts";
 import { optionsWith } from "../../../compiler/model/option-relations.ts";
@@ -18,6 +17,8 @@ import type { ImportedMember } from "../roles/imported-role.ts";
 import { nodeNames, type Question } from "../report/question.ts";
 import { settingsFor, type SettingEntry } from "./setting-values.ts";
 import { unset, toWordOrString } from "../../../formatter/write-value.ts";
+import { addressOptionsOf } from "../../../compiler/model/network/bindings.ts";
+import { ipv4Of } from "../../../compiler/model/network/loopback.ts";
 
 /**
  * For example, mesosc would turn on purging, so a zoo.cfg without that option gets `autopurge.purgeInterval = 0`, the default.
@@ -76,7 +77,7 @@ function assumedOptions({ daemon, member }: LinkedMember): readonly MemberSettin
 /** The options that mesosc derives or requires, and that the daemon runs without. */
 function addedOptions(daemon: ImportedDaemon, member: Member): readonly Option[] {
   const added: Option[] = [];
-  const derived = Object.keys(daemon.target.derived).filter(
+  const derived = [...Object.keys(daemon.target.derived), ...addressOptionsOf(daemon.target)].filter(
     (name) => member.settings.has(name) || member.invalidOptions.has(name),
   );
   const required = optionsWith(daemon.target, "unsafeDefault").filter((facts) => hasUnsafeDefault(facts, member));
@@ -118,12 +119,12 @@ function* addedVariables({ environment, absentVariables }: ImportedDaemon, membe
       if (absentVariables.includes(name)) yield name;
       continue;
     }
-    // "{ipv4}" is the node's address, and is only set if that is an IPv4 address. Any other placeholder, such as "{libmesos}",
+    // "{ipv4}" is only set if the node has an IPv4 address. Any other placeholder, such as "{libmesos}",
     // is part of a path at which the generated service finds its own files, so that variable has to stay.
-    const changesBehavior = value === "{ipv4}" ? isIPv4(member.node.address?.text ?? "") : !value.includes("{");
+    const changesBehavior = value === "{ipv4}" ? ipv4Of(member.node) !== undefined : !value.includes("{");
     if (changesBehavior && !environment.has(name)) yield name;
   }
-  // JDK_JAVA_OPTIONS, in which mesosc passes the options that a newer Java requires.
-  if (!environment.has(optionsVariable) && environmentOf(member).some(({ name }) => name === optionsVariable))
-    yield optionsVariable;
+  // The variables in which mesosc passes options to Java.
+  for (const { name } of environmentOf(member))
+    if ([optionsVariable, jmxBindingVariable].includes(name) && !environment.has(name)) yield name;
 }

@@ -34,7 +34,7 @@ on $other ip link set cable up
 on $server chroot "$root" /etc/init.d/zookeeper start >/dev/null
 # A server that is still starting can accept a connection and never respond.
 until on $server timeout 5 bash -c 'exec 3<>/dev/tcp/10.0.0.1/2181 && echo srvr >&3 && grep -q Mode <&3' 2>/dev/null; do sleep 0.2; done
-ports=$(on $server ss -Hltn | sed -n 's/.*:\\([0-9]*\\) .*/\\1/p' | grep -vx 2181)
+ports=$(on $server ss -Hltn | sed -n 's/.*:\\([0-9]*\\) .*/\\1/p' | grep -vx 2181 || true)
 for place in $server $other; do
   for port in $ports; do
     on $place timeout 5 bash -c 'exec 3<>"/dev/tcp/10.0.0.1/$0" && printf "JRMI\\\\0\\\\2K" >&3 && head -c 1 <&3' "$port" | grep -c N || true
@@ -46,8 +46,12 @@ const isReady = !lacks("namespaces", "iproute2", "java", "start-stop-daemon", "z
 
 describe.skipIf(!isReady)("JMX", () => {
   test.each([
-    ["accepts only local connections by default", "", "1\n0\n"],
-    ["accepts only local connections with a tarball", 'packaging = tarball  prefix = "/opt/zk"', "1\n0\n"],
+    ["has no port with a tarball", 'packaging = tarball  prefix = "/opt/zk"', ""],
+    [
+      "accepts only local connections if it is just enabled",
+      'packaging = tarball  prefix = "/opt/zk"  environment { JMXDISABLE = false }',
+      "1\n0\n",
+    ],
     ["accepts remote connections if the cluster file enables them", "environment { JMXLOCALONLY = false }", "1\n1\n"],
   ])("%s", async (_, settings, answers) => {
     const text = `cluster c { os = debian12  init = sysv }
