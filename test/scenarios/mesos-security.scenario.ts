@@ -20,9 +20,7 @@ const hosts = {
 const blocksOf = (page: string): readonly string[] =>
   readFileSync(join(import.meta.dirname, "../../docs/mesos", page), "utf8").match(/(?<=```mesos\n)[^]*?(?=```)/g) ?? [];
 
-const [deployed = ""] = blocksOf("deploy.md");
-/** Without the firewall, so that only authentication can reject a request. */
-const first = deployed.replace("firewall = nftables", "firewall = none").replace(/^client .*\n/m, "");
+const [first = ""] = blocksOf("deploy.md");
 const [secured = "", second = ""] = blocksOf("security.md");
 
 /** A guide's cluster file, with the addresses, the version and the small heaps of the lab. */
