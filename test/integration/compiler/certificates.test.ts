@@ -215,7 +215,7 @@ ensemble main on zk* {
 test("without certificate support, an allow comment for a certificate isn't reported as unused", async () => {
   const text = `ensemble main on m1  # mesosc: allow ensemble-single a laptop
 node m1 at 10.0.0.1  # mesosc: allow certificate-rejected expires soon
-cluster c { os = debian12 }`;
+cluster c { os = debian12  firewall = none }`;
   const { diagnostics } = await check({ source: { text } });
   expect(diagnostics).toEqual([]);
 });

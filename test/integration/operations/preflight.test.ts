@@ -11,7 +11,7 @@ import { run } from "../../helpers/installed.ts";
 import { lacks } from "../../helpers/needs.ts";
 import { mesosc, type Outcome } from "../../helpers/cli.ts";
 
-const cluster = (comment = ""): string => `cluster c { os = debian12  versions { zookeeper = 3.8.0 } }
+const cluster = (comment = ""): string => `cluster c { os = debian12  firewall = none  versions { zookeeper = 3.8.0 } }
 node zk[1..3] at 127.0.0.[1..3]
 ensemble main on zk* {
   packaging = tarball

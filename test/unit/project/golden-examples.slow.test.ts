@@ -34,7 +34,9 @@ test.each(["node --test", "npx vitest"])(
 );
 
 test("the library accepts Windows line endings, and rejects a file that was read without an encoding", async () => {
-  const input = { source: { text: "cluster c { os = debian12 }\nnode z at 10.0.0.1\nensemble main on z" } };
+  const input = {
+    source: { text: "cluster c { os = debian12  firewall = none }\nnode z at 10.0.0.1\nensemble main on z" },
+  };
   const saved = await snapshot(input);
   expect(await snapshotDiff(input, saved.replaceAll("\n", "\r\n"))).toBe("");
   await expect(snapshotDiff(input, Buffer.from(saved) as never)).rejects.toThrow("must be a string");

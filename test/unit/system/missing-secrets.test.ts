@@ -23,7 +23,10 @@ import { temporaryFolder } from "../../helpers/folder.ts";
 import { goldenCaseInput } from "../../helpers/golden-case.ts";
 import { lacks } from "../../helpers/needs.ts";
 
-const cluster = (masters: string, more = ""): string => `cluster c { os = debian12  versions { mesos = 1.11.0 } }
+const cluster = (
+  masters: string,
+  more = "",
+): string => `cluster c { os = debian12  firewall = none  versions { mesos = 1.11.0 } }
 node m[1..3] at 10.0.0.[1..3]
 node a1 at 10.0.1.1
 let password = secret("env:PASSWORD")

@@ -17,7 +17,7 @@ import { fewOf } from "../../../helpers/fuzz.ts";
 const read = (path: string): string => readFileSync(new URL(`../../../../${path}`, import.meta.url), "utf8");
 const walkthrough = read("fixtures/walkthrough/cluster.mesos");
 const servers = (settings: string): string =>
-  `cluster c { os = debian12 }\nnode z[1..3] at 10.0.0.[1..3]\nensemble main on z* { packaging = tarball  ${settings} }`;
+  `cluster c { os = debian12  firewall = none }\nnode z[1..3] at 10.0.0.[1..3]\nensemble main on z* { packaging = tarball  ${settings} }`;
 
 function run(words: string, cluster: string, severities: Readonly<Record<string, string>> = {}) {
   const folder = temporaryFolder({ "cluster.mesos": cluster, "mesosc.json": JSON.stringify({ severities }) });
@@ -47,7 +47,7 @@ describe("the ranking", () => {
   });
 
   test("security comes first, wherever it is in the file, and in a plan too", async () => {
-    const cluster = `cluster c { os = debian12  init = sysv }
+    const cluster = `cluster c { os = debian12  firewall = none  init = sysv }
 node m[1..3] at 10.0.0.[1..3]
 ensemble main on m*
 masters on m*

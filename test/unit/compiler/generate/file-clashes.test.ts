@@ -32,7 +32,7 @@ test("a data directory can contain the configuration", () => {
 });
 
 test("a conflict is reported even if mesosc.json turns another error off", () => {
-  const source = `cluster c { os = debian11  versions { zookeeper = 3.4.13 } }
+  const source = `cluster c { os = debian11  firewall = none  versions { zookeeper = 3.4.13 } }
 node m[1..4] at 10.0.0.[1..4]
 ensemble main on m* { dataDir = "/etc/zookeeper/conf/zoo.cfg" }`;
   const settings = { ...noSettings, severities: new Map([["ensemble-even", "off"] as const]) };

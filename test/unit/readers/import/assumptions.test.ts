@@ -21,7 +21,7 @@ async function importing(files: Files, operand = "."): Promise<{ readonly folder
 test("a lone zoo.cfg gets the operating system and the version of `init`", async () => {
   const { text } = await importing({ "zoo.cfg": standalone });
   const { results } = await mesosc(["init", "--for", "zookeeper"]);
-  expect(/^ +os = (\S+)/m.exec(text)?.[1]).toBe(/^ +os += (\S+)/m.exec(results)?.[1]);
+  expect(/^ +os += (\S+)/m.exec(text)?.[1]).toBe(/^ +os += (\S+)/m.exec(results)?.[1]);
   expect(/zookeeper = (\S+)/.exec(text)?.[1]).toBe(/^ +version += (\S+)/m.exec(results)?.[1]);
 });
 
@@ -34,7 +34,7 @@ function tarballHost(files: Files): Files {
 test("the assumed operating system has a Java that accepts the JVM options", async () => {
   const { text } = await importing(tarballHost({ "/etc/zookeeper/conf/java.env": "JVMFLAGS=-XX:+UseParNewGC\n" }));
   expect(text).toContain("UseParNewGC");
-  expect(text).not.toContain("os = debian12");
+  expect(text).not.toMatch(/os += debian12/);
 });
 
 test("a different Java is assumed if the default can't run the assumed version", async () => {

@@ -1,6 +1,6 @@
 // Cluster files for tests of the command line.
 
-export const validCluster = `cluster c { os = debian12 }
+export const validCluster = `cluster c { os = debian12  firewall = none }
 node m[1..3] at 10.0.0.[1..3]
 ensemble main on m[1..3]
 masters on m[1..3]

@@ -87,7 +87,10 @@ test.each([
   expect(filesOf(fixed, strict)).toBe(filesOf(source));
 });
 
-const unstated = servers("", "{ packaging = tarball  user = zookeeper  clientPort = 1 }").replace("10.0.0", "127.0.0");
+const unstated = servers("", "{ packaging = tarball  user = zookeeper  clientPort = 1 }").replace(
+  "10.0.0.[1..3]",
+  "127.0.0.[1..3] { firewall = none }",
+);
 
 test.each([["check"], ["check", "--fix"], ["compile"], ["apply", "--dry-run"]])("`%s` fails", async (...words) => {
   const folder = strictFolder({ "cluster.mesos": unstated });

@@ -15,7 +15,7 @@ async function found(files: Files, ...names: string[]): Promise<readonly string[
 }
 
 const cluster = (name: string, more = "", at = "10.0.0.[1..3]", header = ""): string =>
-  `cluster ${name} { os = debian12 ${header} }\nnode z[1..3] at ${at}\nensemble main on z* ${more}\n`;
+  `cluster ${name} { os = debian12  firewall = none ${header} }\nnode z[1..3] at ${at}\nensemble main on z* ${more}\n`;
 const environment = (name: string, more: string): string => `include "a.mesos"\namend cluster ${name}\n${more}\n`;
 const moved = "amend node z[1..3] at 10.1.0.[1..3]";
 const otherPorts = "{ clientPort = 2182  peerPort = 2889  electionPort = 3889 }";

@@ -6,7 +6,7 @@ import { snapshot } from "../../../../../src/surfaces/library/api.ts";
 import { mesosc, type Outcome } from "../../../../helpers/cli.ts";
 import { temporaryFolder } from "../../../../helpers/folder.ts";
 
-const cluster = `cluster c { os = debian13 }
+const cluster = `cluster c { os = debian13  firewall = none }
 node zk[1..3] at 10.0.0.[1..3]
 ensemble main on zk* { tls = true  maxClientCnxns = 100  users = { kafka: secret("env:KAFKA") } }
 `;
