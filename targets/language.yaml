@@ -221,12 +221,14 @@ settings:
   - facts:
       name: zk
       type: zk
-      summary: "Where the daemon stores its state: an ensemble's path, or a ZooKeeper URL."
+      summary: >-
+        Where the daemon stores its state: an ensemble's path, or a ZooKeeper URL. Both can have credentials, as in
+        `"mesos:${password}@main/mesos"`.
     places: [masters, framework]
   - facts:
       name: master
       type: master
-      summary: "Where to discover the masters: an ensemble's path, or a ZooKeeper URL."
+      summary: "Where to discover the masters: an ensemble's path, or a ZooKeeper URL. Both can have credentials."
     places: [agents, framework]
   - facts:
       name: ids

@@ -241,6 +241,9 @@ const labels = {
   "hosts-scheme": "expected host:port",
   "hosts-credentials": "remove the credentials",
   "misplaced-credentials": "expected zk://user:password@host:port,…/path",
+  "incomplete-credentials": "expected user:password before the `@`",
+  "slash-in-credentials": "the credentials contain `/`",
+  "ensemble-in-url": "remove this",
   "path-per-server": "everything from here on is read as the path",
   "double-slash": "use a single `/`",
   brackets: "remove the brackets, or use a host name",
@@ -264,6 +267,10 @@ const messages: Readonly<Record<ZkFault, (text: string) => string>> = {
   "hosts-scheme": (text) => `expected a list of host:port without \`zk://\` or a path, found \`${text}\``,
   "hosts-credentials": () => "expected a list of host:port, which cannot contain credentials",
   "misplaced-credentials": () => "the credentials in the ZooKeeper URL are repeated or contain `/`",
+  "incomplete-credentials": () => "the ZooKeeper credentials lack the user or the password",
+  "slash-in-credentials": () =>
+    "the ZooKeeper credentials contain `/`, which the daemon reads as the start of the path",
+  "ensemble-in-url": (text) => `\`${text}\` is an ensemble, but \`zk://\` must be followed by servers`,
   "path-per-server": () => "the path is repeated: write it once, after the last server",
   "double-slash": () => "the path of the ZooKeeper URL has an empty segment",
   brackets: (text) => `ZooKeeper clients cannot use \`${text}\`: they treat an address in brackets as a host name`,
@@ -276,6 +283,8 @@ export const zkMalformed = declareError<{
   readonly key?: string;
   /** How many other servers in the URL have the same problem. */
   readonly more?: number;
+  /** The credentials of the value, from `showCredentials`, so that the help keeps them. */
+  readonly credentials?: string | undefined;
 }>({
   code: "zk-malformed",
   existingFiles: {
@@ -292,10 +301,16 @@ masters on m[1..3] { zk = zk://10.0.0.1:2181,10.0.0.2,10.0.0.3:2181/mesos }
     return `${messages[fault](text)}${more === 0 ? "" : `; ${more} more ${more === 1 ? "has" : "have"} the same problem`}`;
   },
   label: ({ fault }) => labels[fault],
-  help: ({ key, text }) =>
-    key === "servers"
-      ? 'list the servers one by one: `servers = ["host:2181", …]`'
-      : text.startsWith("file://")
-        ? 'write the URL as `secret("env:NAME")`, and mesosc passes it to Mesos in a file'
-        : `write \`${key === "master" ? "master" : "zk"} = ENSEMBLE/PATH\`, and mesosc generates the same URL on every node`,
+  help({ fault, key, text, credentials }) {
+    const write = (value: string): string => `write \`${key === "master" ? "master" : "zk"} = ${value}\``;
+    if (key === "servers") return 'list the servers one by one: `servers = ["host:2181", …]`';
+    if (text.startsWith("file://"))
+      return 'write the URL as `secret("env:NAME")`, and mesosc passes it to Mesos in a file';
+    if (fault === "ensemble-in-url") return "remove `zk://`, and mesosc generates the URL from the ensemble's servers";
+    if (fault === "slash-in-credentials") return "use a user and a password without `/`";
+    if (fault === "incomplete-credentials")
+      return `${write(`"USER:\${password}@${text}"`)}; a secret that stands for both must contain \`user:password\``;
+    const reference = credentials === undefined ? "ENSEMBLE/PATH" : `"${credentials}@ENSEMBLE/PATH"`;
+    return `${write(reference)}, and mesosc generates the same URL on every node`;
+  },
 });

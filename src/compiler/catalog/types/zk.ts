@@ -4,11 +4,13 @@ import { emptyValue, withheld, wrongType, zkMalformed, type ZkFault } from "../c
 import { partSpan, plainText, type Datum } from "../datum.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { isKnown, joinTexts, revealOutline, Secret, type Text } from "../../../support/secret.ts";
+import { partOf, spanText } from "../../text/source.ts";
 import type { Option } from "../option.ts";
 import type { HostPort, Value } from "../value.ts";
 import type { Report, ValueType } from "../value-type.ts";
+import { publicEnd, publicStart, showCredentials } from "../zk-reference.ts";
 import { hasSlashInPassword, splitZkUrl } from "../zk-url.ts";
-import { rejectValue, textType } from "./text.ts";
+import { isPrintable, printableText, rejectValue, textType } from "./text.ts";
 
 /** Ports that are often used by mistake: ZooKeeper's peer and election ports, and those of masters and agents. */
 const peerPorts = new Set([2888, 3888, 5050, 5051]);
@@ -20,6 +22,7 @@ function readServers(
   offset: number,
   option: Option,
   report: Report,
+  credentials?: string,
 ): HostPort[] | undefined {
   const servers: HostPort[] = [];
   const faults: { readonly kind: ZkFault; readonly start: number; readonly shown: string }[] = [];
@@ -43,7 +46,9 @@ function readServers(
   }
   for (const [kind, [{ start: at, shown }, ...others]] of groupBy(faults, (each) => each.kind)) {
     const span = partSpan(datum, offset + at, offset + at + Math.max(shown.length, 1));
-    report(diagnose(zkMalformed, span, { fault: kind, text: shown, key: option.name, more: others.length }));
+    report(
+      diagnose(zkMalformed, span, { fault: kind, text: shown, key: option.name, more: others.length, credentials }),
+    );
   }
   return faults.length === 0 ? servers : undefined;
 }
@@ -56,9 +61,15 @@ function hasMisplacedCredentials(text: string, { slashInPassword = false }: Opti
   return /^zk:\/\/[^/]*@[^/@]*:\d+,[^/]*@/.test(text);
 }
 
+/** Whether the daemon would end the servers at a `/` in the credentials. */
+function rejectsSlashIn(credentials: string, { slashInPassword = false }: Option): boolean {
+  return credentials.includes("/") && !(slashInPassword && /^[^/:]*:[^@]*$/.test(credentials));
+}
+
 /** Reports a malformed value without quoting it, because it may contain a password. */
 export function reportWithoutText(fault: ZkFault, { span }: Datum, { name: key }: Option, report: Report): undefined {
-  return report(diagnose(zkMalformed, span, { fault, text: withheld, key }, { redact: [span] }));
+  const data = { fault, text: withheld, key, credentials: showCredentials(span) };
+  return report(diagnose(zkMalformed, span, data, { redact: [span] }));
 }
 
 /** Reads `zk://[auth@]host:port,…[/path]`. The path may be empty here; the check `zk-path-missing` reports that. */
@@ -68,47 +79,85 @@ function readZkUrl(datum: Datum, option: Option, report: Report): Value | undefi
   if (text === "") return report(diagnose(emptyValue, datum.span, { key: option.name }));
   if (hasMisplacedCredentials(text, option))
     return reportWithoutText(text.startsWith("zk://") ? "misplaced-credentials" : "scheme", datum, option, report);
-  const fail = (fault: ZkFault, start: number, end = text.length): undefined => {
-    if (start === 0 && text.includes("@")) return reportWithoutText(fault, datum, option, report);
-    const data = { fault, text: text.slice(start, end), key: option.name };
-    return report(diagnose(zkMalformed, partSpan(datum, start, end), data));
-  };
-  const { credentials, servers: names = [], path = "" } = splitZkUrl(text) ?? {};
-  const hosts = names.join(",");
-  const slash = text.length - path.length;
-  const [second, double] = [text.indexOf("zk://", 5), path.indexOf("//")];
-  if (!text.startsWith("zk://")) return fail("scheme", 0);
+  const url = splitZkUrl(text);
+  if (url === undefined)
+    return report(diagnose(zkMalformed, partSpan(datum, 0, text.length), { fault: "scheme", text, key: option.name }));
+  const { credentials, servers, path } = url;
   // An apparent server without a port may be the start of misplaced credentials.
-  if (path.includes("@") && names.some((name) => !name.includes(":")))
+  if (path.includes("@") && servers.some((name) => !name.includes(":")))
     return reportWithoutText("misplaced-credentials", datum, option, report);
+  const start = text.length - path.length - servers.join(",").length;
+  const value = readLocation(datum, start, option, report, credentials && showCredentials(datum.span));
+  return value && credentials !== undefined ? { ...value, credentials: new Secret(credentials) } : value;
+}
+
+type ZkUrlValue = Extract<Value, { kind: "zk" }>;
+
+/** Reads `host:port,…[/path]` from `start` to the end of a plain datum. `credentials` is for the help. */
+function readLocation(
+  datum: Datum,
+  start: number,
+  option: Option,
+  report: Report,
+  credentials: string | undefined,
+): ZkUrlValue | undefined {
+  const text = plainText(datum) ?? "";
+  const fail = (fault: ZkFault, from: number, to = text.length): undefined => {
+    const data = { fault, text: text.slice(from, to), key: option.name, credentials };
+    return report(diagnose(zkMalformed, partSpan(datum, from, to), data));
+  };
+  const slash = text.includes("/", start) ? text.indexOf("/", start) : text.length;
+  const [hosts, path] = [text.slice(start, slash), text.slice(slash)];
+  const [second, double] = [text.indexOf("zk://", Math.min(start, "zk://".length)), path.indexOf("//")];
   if (second >= 0) return fail("second-scheme", second, second + 5);
   if (/,[^,/]*:\d+/.test(path)) return fail("path-per-server", slash);
   if (double >= 0) return fail("double-slash", slash + double, slash + double + 2);
   if (/\s/.test(path)) return fail("blank", slash);
-  if (hosts === "") return fail("no-servers", 0);
-  const servers = readServers(datum, hosts, slash - hosts.length, option, report);
-  if (servers === undefined) return undefined;
+  if (hosts === "")
+    return text.includes("@") ? reportWithoutText("no-servers", datum, option, report) : fail("no-servers", 0);
+  const servers = readServers(datum, hosts, start, option, report, credentials);
   // Mesos ignores a trailing slash, but Marathon rejects it.
-  const value = { kind: "zk", servers, path: path.replace(/(?<=.)\/$/, "") } as const;
-  return credentials === undefined ? value : { ...value, credentials: new Secret(credentials) };
+  return servers && { kind: "zk", servers, path: path.replace(/(?<=.)\/$/, "") };
 }
 
 /**
  * Formats a URL for Mesos and Marathon, or only the servers for Chronos and ZooKeeper's own clients. IPv6 addresses have
  * no brackets, because clients split at the last colon.
  */
-export function printZk({ servers, path, credentials }: Extract<Value, { kind: "zk" }>, { type }: Option): Text {
+export function printZk({ servers, path, credentials }: ZkUrlValue, { type }: Option): Text {
   if (type === "zk-path") return path;
   const hosts = servers.map(({ host, port }) => `${host}:${port}`).join(",");
   const userInfo = credentials === undefined ? [] : [credentials, "@"];
   return joinTexts(type === "zk-hosts" ? [...userInfo, hosts] : ["zk://", ...userInfo, hosts, path]);
 }
 
+type SecretDatum = Extract<Datum, { kind: "secret" }>;
+
+/** Reads `"zk://mesos:${password}@zk1:2181/mesos"`. `location` is the public text after the `@`, which is checked as usual. */
+function readUrlAround(datum: SecretDatum, location: string, option: Option, report: Report): Value | undefined {
+  const outline = revealOutline(datum.text);
+  const offset = spanText(datum.span).lastIndexOf(`@${location}`) + 1;
+  const span = offset === 0 || location === "" ? datum.span : partOf(datum.span, offset, offset + location.length);
+  const value = readLocation({ kind: "string", text: location, span }, 0, option, report, showCredentials(datum.span));
+  if (value === undefined) return undefined;
+  if (!outline.startsWith("zk://")) {
+    const mayHaveScheme = publicStart(datum) === "" && !isKnown(datum.text);
+    return mayHaveScheme ? { kind: "text", text: datum.text } : reportWithoutText("scheme", datum, option, report);
+  }
+  const credentials = outline.slice("zk://".length, -location.length - 1);
+  if (rejectsSlashIn(credentials, option)) return reportWithoutText("slash-in-credentials", datum, option, report);
+  if (hasMisplacedCredentials(outline, option))
+    return reportWithoutText("misplaced-credentials", datum, option, report);
+  return { ...value, credentials: new Secret(credentials) };
+}
+
 /**
- * Reads a ZooKeeper URL from a secret. Only the part before `@` is treated as secret in the value. Problems are reported
- * without their position, because the message would quote the secret.
+ * Reads a ZooKeeper URL with a secret. Only the part before `@` is treated as secret in the value. If the secret covers more than
+ * that, problems are reported without their position, because the message would quote the secret.
  */
-function readSecretZk(datum: Extract<Datum, { kind: "secret" }>, option: Option, report: Report): Value | undefined {
+function readSecretZk(datum: SecretDatum, option: Option, report: Report): Value | undefined {
+  const [, location] = /^[^@]*@(?:[^/]*@)?(.*)$/s.exec(publicEnd(datum)) ?? [];
+  if (location !== undefined) return readUrlAround(datum, location, option, report);
   const value = readZkUrl({ ...datum, kind: "string", text: revealOutline(datum.text) }, option, () => undefined);
   if (value?.kind === "zk" && value.credentials !== undefined) {
     const publicParts = [value.path, ...value.servers.map(({ host }) => host)];
@@ -118,6 +167,21 @@ function readSecretZk(datum: Extract<Datum, { kind: "secret" }>, option: Option,
   if (!isKnown(datum.text)) return { kind: "text", text: datum.text };
   const expected = "a secret of the form zk://user:password@host:port/path";
   return report(diagnose(wrongType, datum.span, { key: option.name, expected, found: "this secret" }));
+}
+
+/** Reads the credentials of a reference to an ensemble, which precede `@` and `location`. */
+export function readCredentials(datum: Datum, location: string, option: Option, report: Report): Secret | undefined {
+  const whole = datum.kind === "secret" ? revealOutline(datum.text) : (plainText(datum) ?? "");
+  const text = whole.slice(0, -location.length - 1);
+  const credentials = new Secret(text);
+  if (!isPrintable(text))
+    return rejectValue({ kind: "secret", text: credentials, span: datum.span }, option, printableText, report);
+  // Without a colon, ZooKeeper takes the password for the user, and shows it in ACLs. A missing secret can contain the colon.
+  if (text.includes(":") ? /^:|^[^:]*:$/.test(text) : isKnown(text)) {
+    const data = { fault: "incomplete-credentials", text: location, key: option.name } as const;
+    return report(diagnose(zkMalformed, datum.span, data, { redact: datum.kind === "secret" ? [] : [datum.span] }));
+  }
+  return rejectsSlashIn(text, option) ? reportWithoutText("slash-in-credentials", datum, option, report) : credentials;
 }
 
 export const zk: ValueType = {

@@ -6,6 +6,7 @@ import type { Cluster, Role } from "../../model/cluster.ts";
 import type { ConnectionSource } from "../../model/network/connection-sources.ts";
 import { restrictedPorts, type OwnPort } from "../../model/network/connections.ts";
 import { formatPorts } from "../../model/network/destinations.ts";
+import { hasInvalidZkUrl } from "../../model/clients/zk-uses.ts";
 import { roleTitle } from "../../model/role-title.ts";
 import { declareCheck, type Finding } from "../check.ts";
 import { exampleClient } from "./firewall-advice.ts";
@@ -29,6 +30,8 @@ ensemble main on zk*
   *run(cluster) {
     if (cluster.clients.some(({ hasError }) => hasError === true)) return;
     for (const [role, ports] of groupBy(restrictedPorts(cluster), (port) => port.role)) {
+      // The URL with the error may be meant for this ensemble.
+      if (role.kind === "ensemble" && cluster.roles.some(hasInvalidZkUrl)) continue;
       const firewall = role.members.find(({ node }) => node.firewall !== undefined)?.node.firewall;
       for (const { includes, admits, subject, severity, example } of audiencesOf(role, cluster)) {
         const own = ports.filter(includes);

@@ -3,6 +3,7 @@ import { wrongType } from "../../catalog/codes.ts";
 import { plainText, showDatum } from "../../catalog/datum.ts";
 import { rejectValue } from "../../catalog/types/text.ts";
 import type { Value } from "../../catalog/value.ts";
+import { referenceIn } from "../../catalog/zk-reference.ts";
 import { diagnose } from "../../diagnostics/code.ts";
 import type { Client, ClientSession, Written } from "../../model/clients/client.ts";
 import { ensembleMissing } from "../codes.ts";
@@ -10,7 +11,7 @@ import type { ClientContext } from "../context.ts";
 import type { Block, Entry } from "../values/blocks.ts";
 import { clientOptions } from "../values/language-settings.ts";
 import { readSetting } from "../values/read-setting.ts";
-import { isEnsemblePath, readEnsemblePath } from "../values/zk.ts";
+import { readReference } from "../values/zk.ts";
 
 /** The settings that require a session. */
 export const sessionKeys: readonly string[] = ["user", "tls", "session_timeout", "max_buffer"];
@@ -57,7 +58,14 @@ function readLocation(entry: Entry, { name, product }: Header, context: ClientCo
   const { resolver, ensembles, report } = context;
   const datum = resolver.datum(entry.value, undefined);
   if (datum === undefined) return undefined;
-  if (!isEnsemblePath(datum)) {
+  const reference = referenceIn(datum);
+  if (reference?.hasCredentials === true) {
+    const expected = "an ensemble's path without credentials";
+    const hint = `a client authenticates with SASL: add its password to the ensemble's \`users\`, and write \`zk = ${reference.location}  user = NAME\``;
+    const redact = datum.kind === "secret" ? [] : [datum.span];
+    return report(diagnose(wrongType, datum.span, { key: "zk", expected, found: "credentials", hint }, { redact }));
+  }
+  if (reference === undefined) {
     const [example = "main"] = ensembles.keys();
     const expected = `an ensemble's path such as ${example}${product?.path ?? `/${name}`}`;
     const text = plainText(datum) ?? "";
@@ -67,7 +75,7 @@ function readLocation(entry: Entry, { name, product }: Header, context: ClientCo
     const hint = 'for servers that are managed elsewhere, declare `ensemble NAME { servers = ["host:2181", …] }`';
     return report(diagnose(wrongType, datum.span, { key: "zk", expected, found, hint }, { redact }));
   }
-  const zk = readEnsemblePath(datum, product?.path ?? "", context);
+  const zk = readReference(datum, reference, product?.path ?? "", context);
   if (zk?.ensemble === undefined || zk.value.kind !== "zk") return undefined;
   const path = zk.value.path.replace(/\/$/, "");
   if (/\/\.\.?(?:\/|$)|^\/zookeeper(?:\/|$)|\p{Cc}/u.test(path)) {

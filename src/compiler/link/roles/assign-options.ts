@@ -5,7 +5,7 @@
 import type { Datum, DatumEntry } from "../../catalog/datum.ts";
 import { optionIn, type Option } from "../../catalog/option.ts";
 import type { Version } from "../../catalog/version.ts";
-import { readValue } from "../../catalog/types.ts";
+import { referenceIn } from "../../catalog/zk-reference.ts";
 import { diagnose } from "../../diagnostics/code.ts";
 import { nearest } from "../../diagnostics/nearest.ts";
 import { didYouMean } from "../../diagnostics/wording.ts";
@@ -19,7 +19,7 @@ import { isOwnOption, languageSetting } from "../values/language-settings.ts";
 import { protecting, type Interpret } from "../values/passwords.ts";
 import { makeSetting, readSetting, reportLiteralSecrets } from "../values/read-setting.ts";
 import { unsetsOption } from "../values/unset.ts";
-import { isEnsemblePath, readEnsemblePath, readZk, zkPart } from "../values/zk.ts";
+import { readReference, readUrl, readZk, zkPart } from "../values/zk.ts";
 import type { EffectiveEntry, EffectiveSection, EffectiveSettings } from "./cascade.ts";
 import { diagnoseDeprecated, diagnoseUnknown } from "./check-key.ts";
 import type { RoleContext, SettingSource } from "./context.ts";
@@ -162,10 +162,11 @@ function withoutPrefix(key: string, { name, role }: DaemonTarget): string {
 
 /** Accepts an ensemble's path, or any value of the option's type. */
 function readMaster(option: Option, context: RoleContext): Interpret {
-  return (datum, reportError) =>
-    isEnsemblePath(datum)
-      ? readEnsemblePath(datum, context.mastersPath, { ...context, report: reportError })?.value
-      : readValue(datum, option, reportError);
+  return (datum, report) => {
+    const reference = referenceIn(datum);
+    if (reference === undefined) return readUrl(datum, option, { ...context, report });
+    return readReference(datum, reference, context.mastersPath, { ...context, report }, option)?.value;
+  };
 }
 
 function assignEntry(

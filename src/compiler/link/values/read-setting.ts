@@ -9,7 +9,7 @@
 // It also warns about passwords in plain text, which passwords.ts turns into secrets. ambiguous.ts, cut-values.ts and pasted-text.ts
 // are separate passes, which warn about valid values that were probably meant differently.
 import { plainText, type Datum } from "../../catalog/datum.ts";
-import type { Option } from "../../catalog/option.ts";
+import type { Option, TypeName } from "../../catalog/option.ts";
 import { printValue, readValue } from "../../catalog/types.ts";
 import type { Report } from "../../catalog/value-type.ts";
 import type { Value } from "../../catalog/value.ts";
@@ -25,6 +25,7 @@ import { JsonError } from "../../../support/json.ts";
 import { findPasswords, isArbitrary } from "../../../support/plain-passwords.ts";
 import { mapText } from "../../../support/secret.ts";
 import { isWithin, type Span } from "../../text/source.ts";
+import { referenceIn } from "../../catalog/zk-reference.ts";
 import { splitZkUrl } from "../../catalog/zk-url.ts";
 
 /** Returns undefined if an error was reported. `tick` is required for options that are measured in ticks. */
@@ -69,7 +70,9 @@ export function reportLiteralSecrets(
   const key = option.name;
   const whole = literalSecrets(datum, option);
   for (const each of whole) {
-    const advice = isPlain(each) ? recognizeReference(each.text) : undefined;
+    let advice = isPlain(each) ? recognizeReference(each.text) : undefined;
+    // The name of an ensemble can't be part of a secret.
+    if (zkTypes.includes(option.type) && referenceIn(each) !== undefined) advice ??= "interpolate";
     report(diagnose(secretInSource, each.span, { key, advice }, { redact: [each.span] }));
   }
   if (whole.length > 0) return;
@@ -160,9 +163,12 @@ function withUseSite(entry: Entry, report: Report): Report {
   };
 }
 
+const zkTypes: readonly TypeName[] = ["zk", "master", "zk-hosts", "zk-path"];
+
 /** The parts of a value for `option` that are secrets in plain text. */
 function literalSecrets(datum: Datum, option: Option): readonly Datum[] {
   if (datum.kind === "secret" || datum.kind === "file") return [];
+  if (zkTypes.includes(option.type) && referenceIn(datum)?.hasCredentials === true) return [datum];
   if (option.type === "zk" || option.type === "master")
     return isPlain(datum) && splitZkUrl(datum.text)?.credentials?.includes(":") === true ? [datum] : [];
   if (option.type === "zk-hosts")

@@ -1,13 +1,15 @@
 // Reads ZooKeeper URLs: ensembles by name, `zk://` URLs, and the parts that some daemons take separately.
 import { zkMalformed } from "../../catalog/codes.ts";
-import { partSpan, plainText, type Datum } from "../../catalog/datum.ts";
+import { partSpan, type Datum } from "../../catalog/datum.ts";
 import type { Option } from "../../catalog/option.ts";
 import { readValue } from "../../catalog/types.ts";
+import { readCredentials } from "../../catalog/types/zk.ts";
 import { isUnknown, type HostPort, type Value } from "../../catalog/value.ts";
+import { publicEnd, publicStart, referenceIn, showCredentials, type ZkReference } from "../../catalog/zk-reference.ts";
 import { diagnose } from "../../diagnostics/code.ts";
 import { nearest } from "../../diagnostics/nearest.ts";
 import type { Text } from "../../../support/secret.ts";
-import type { Span } from "../../text/source.ts";
+import { partOf, spanText, type Span } from "../../text/source.ts";
 import { unknownName } from "../codes.ts";
 import { languageOption } from "./language-settings.ts";
 import type { Findings } from "../names/findings.ts";
@@ -46,15 +48,9 @@ export function zkOf(ensemble: KnownEnsemble, path: string): ZkString | undefine
     : { value: { kind: "zk", servers: ensemble.servers, path }, ensemble };
 }
 
-/** Whether a datum is an ensemble's path (`main`, `main/mesos`) rather than a URL or an address. */
-export function isEnsemblePath(datum: Datum): boolean {
-  const text = plainText(datum);
-  return text !== undefined && text !== "" && !text.includes(":") && !/[\s,@]/.test(text) && !text.startsWith("/");
-}
-
 /**
- * Reads `main/mesos`, `main` (with `fallbackPath`) or `zk://…`; undefined after a reported error. `option` determines the syntax
- * of a URL.
+ * Reads `main/mesos`, `main` (with `fallbackPath`), `"user:password@main/mesos"` or `zk://…`; undefined after a reported error.
+ * `option` determines the syntax of a URL.
  */
 export function readZk(
   datum: Datum,
@@ -62,36 +58,79 @@ export function readZk(
   context: ZkContext,
   option: Option = languageOption("zk"),
 ): ZkString | undefined {
-  if (isEnsemblePath(datum)) return readEnsemblePath(datum, fallbackPath, context);
-  const value = readValue(datum, option, context.report);
+  const reference = referenceIn(datum);
+  if (reference !== undefined) return readReference(datum, reference, fallbackPath, context, option);
+  const value = readUrl(datum, option, context);
   return value?.kind === "zk" || isUnknown(value) ? { value, ensemble: undefined } : undefined;
 }
 
-/** Like `readZk`, for a datum that satisfies `isEnsemblePath`. If the fallback is a missing secret, the URL is unknown. */
-export function readEnsemblePath(datum: Datum, fallbackPath: Text, context: ZkContext): ZkString | undefined {
-  const text = plainText(datum) ?? "";
-  const slash = text.indexOf("/");
-  const name = slash < 0 ? text : text.slice(0, slash);
-  const ensemble = context.ensembles.get(name);
+/** Reads a value that isn't a reference. In `zk://main/mesos`, the mistake is the scheme, not a missing port. */
+export function readUrl(datum: Datum, option: Option, { ensembles, report }: ZkContext): Value | undefined {
+  const [, name = ""] = /(?:^zk:\/\/|@)([^/@]+)(?:\/[^@]*)?$/.exec(publicEnd(datum)) ?? [];
+  // If the option has a default port, the name can be that of a host.
+  if (!ensembles.has(name) || option.defaultPort !== undefined || !publicStart(datum).startsWith("zk://"))
+    return readValue(datum, option, report);
+  const source = spanText(datum.span);
+  const data = { fault: "ensemble-in-url", text: name, key: option.name } as const;
+  if (!/^"?zk:\/\//.test(source)) return report(diagnose(zkMalformed, datum.span, data));
+  const span = partOf(datum.span, source.indexOf("zk://"), source.indexOf("zk://") + "zk://".length);
+  // Unlike a URL, a reference with credentials needs quotes.
+  const quotes = source.startsWith("zk://") && source.includes("@");
+  const closing = quotes ? [{ span: { ...span, start: datum.span.end, end: datum.span.end }, text: '"' }] : [];
+  const fix = { title: "Remove `zk://`", edits: [{ span, text: quotes ? '"' : "" }, ...closing] };
+  return report(diagnose(zkMalformed, span, data, { fix }));
+}
+
+/** Like `readZk`, for a datum that is a reference. If the fallback is a missing secret, the URL is unknown. */
+export function readReference(
+  datum: Datum,
+  reference: ZkReference,
+  fallbackPath: Text,
+  context: ZkContext,
+  option: Option = languageOption("zk"),
+): ZkString | undefined {
+  const zk = readLocation(datum, reference, fallbackPath, option, context);
+  if (!reference.hasCredentials) return zk;
+  const credentials = readCredentials(datum, reference.location, option, context.report);
+  if (zk === undefined || credentials === undefined) return undefined;
+  return zk.value.kind === "zk" ? { ...zk, value: { ...zk.value, credentials } } : zk;
+}
+
+function readLocation(
+  datum: Datum,
+  { location, hasCredentials }: ZkReference,
+  fallbackPath: Text,
+  option: Option,
+  { ensembles, report, note }: ZkContext,
+): ZkString | undefined {
+  const [name = ""] = location.split("/", 1);
+  // The name isn't in the source if a variable supplies it. An edit of the whole value would then remove the credentials.
+  const nameSpan = hasCredentials ? spanAfterCredentials(datum, name) : partSpan(datum, 0, name.length);
+  const ensemble = ensembles.get(name);
   if (ensemble === undefined) {
-    const near = nearest(name, context.ensembles.keys());
+    const near = nearest(name, ensembles.keys());
     const advice =
       near === undefined ? "use the name of a declared ensemble, or a URL that starts with `zk://`" : undefined;
-    const span = partSpan(datum, 0, name.length);
-    return context.report(diagnose(unknownName, span, { what: "ensemble", names: [name], nearest: near, advice }));
+    const data = { what: "ensemble", names: [name], nearest: near, advice };
+    return report(diagnose(unknownName, nameSpan ?? datum.span, data, nameSpan ? {} : { fix: undefined }));
   }
-  context.note({ kind: "ensemble", span: partSpan(datum, 0, name.length), target: ensemble.nameSpan });
-  const path = slash < 0 ? fallbackPath : text.slice(slash);
+  if (nameSpan !== undefined) note({ kind: "ensemble", span: nameSpan, target: ensemble.nameSpan });
+  const path = name === location ? fallbackPath : location.slice(name.length);
   if (typeof path !== "string") return { value: { kind: "text", text: path }, ensemble };
-  const double = path.indexOf("//");
-  if (double >= 0) {
-    const start = slash + double;
-    return context.report(
-      diagnose(zkMalformed, partSpan(datum, start, start + 2), { fault: "double-slash", text: "//" }),
-    );
+  if (path.includes("//")) {
+    const start = name.length + path.indexOf("//");
+    const credentials = hasCredentials ? showCredentials(datum.span) : undefined;
+    const span = hasCredentials ? datum.span : partSpan(datum, start, start + 2);
+    return report(diagnose(zkMalformed, span, { fault: "double-slash", text: "//", key: option.name, credentials }));
   }
   // Mesos ignores a trailing slash, but Marathon rejects it.
   return zkOf(ensemble, path.length > 1 ? path.replace(/\/$/, "") : path);
+}
+
+/** Undefined unless the source has this text directly after its last `@`. */
+function spanAfterCredentials({ span }: Datum, text: string): Span | undefined {
+  const start = spanText(span).lastIndexOf("@") + 1;
+  return start > 0 && spanText(span).startsWith(text, start) ? partOf(span, start, start + text.length) : undefined;
 }
 
 /** The part of a ZooKeeper URL that an option takes. */

@@ -51,9 +51,18 @@ export const zkUses = memoize((role: Role): readonly ZkUse[] => {
 
 /** Whether a ZooKeeper URL of the role is in a missing secret. */
 export function hasUnknownZkUrl(role: Role): boolean {
-  return Object.keys(role.target.derived)
-    .filter((key) => (derivationOf(role, key) ?? "") in purposes)
-    .some((key) => settingGroups(role.members, key, "all").some(({ setting }) => isUnknown(setting.value)));
+  return zkKeys(role).some((key) =>
+    settingGroups(role.members, key, "all").some(({ setting }) => isUnknown(setting.value)),
+  );
+}
+
+/** Whether an error was reported about a ZooKeeper URL of the role. */
+export function hasInvalidZkUrl(role: Role): boolean {
+  return zkKeys(role).some((key) => role.members.some(({ invalidOptions }) => invalidOptions.has(key)));
+}
+
+function zkKeys(role: Role): readonly string[] {
+  return Object.keys(role.target.derived).filter((key) => (derivationOf(role, key) ?? "") in purposes);
 }
 
 function pathOf({ value, text }: Setting, derivation: DerivedValue): string | undefined {

@@ -1,7 +1,6 @@
 // Hover texts that show how to connect to an ensemble. They contain no credentials.
-import { plainText } from "../../../compiler/catalog/datum.ts";
+import { referenceIn } from "../../../compiler/catalog/zk-reference.ts";
 import { connectString, declaredSettings } from "../../../operations/clients/connection-settings.ts";
-import { isEnsemblePath } from "../../../compiler/link/values/zk.ts";
 import { clientAccess, ensembleAccess, type ClientAccess } from "../../../compiler/model/clients/client-access.ts";
 import type { Client } from "../../../compiler/model/clients/client.ts";
 import type { Cluster } from "../../../compiler/model/cluster.ts";
@@ -18,7 +17,7 @@ export function connectionText(position: FilePosition, context: BlockContext): s
   if (cluster === undefined || section !== undefined || setting?.value === undefined) return undefined;
   if (setting.key.text !== "zk" && setting.key.text !== "master") return undefined;
   const datum = evaluate(analysis, setting.value, scopeAt(position).nodes[0]);
-  const written = datum !== undefined && isEnsemblePath(datum) ? plainText(datum) : undefined;
+  const written = datum && referenceIn(datum)?.location;
   const ensemble = cluster.ensembles.find(({ name }) => written?.startsWith(`${name}/`));
   if (written === undefined || ensemble === undefined) return undefined;
   const client = clientOf(analysis, declaration);

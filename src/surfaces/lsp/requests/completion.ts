@@ -45,7 +45,7 @@ import { declarationDocs, wordDoc } from "../../explain/language-docs.ts";
 
 export const completion = declareRequest(
   CompletionRequest.type,
-  { completionProvider: { resolveProvider: true, triggerCharacters: ["$", "{", ".", '"', "/", "="] } },
+  { completionProvider: { resolveProvider: true, triggerCharacters: ["$", "{", ".", '"', "/", "=", "@"] } },
   ({ textDocument, position, context }, session): CompletionItem[] => {
     const [found] = session.filePositions(textDocument.uri, position);
     if (found === undefined) return [];
@@ -53,7 +53,9 @@ export const completion = declareRequest(
     // After the `{` of a block, Enter must start a new line and not accept a suggestion.
     if (context?.triggerCharacter === "{" && found.source.text[found.offset - 2] !== "$") return [];
     const defaultRange = session.range(span);
-    return inOrder(suggestions).map((suggestion, index) => {
+    // Only an ensemble can be predicted after an `@`.
+    const wanted = suggestions.filter(({ kind }) => context?.triggerCharacter !== "@" || kind === "ensemble");
+    return inOrder(wanted).map((suggestion, index) => {
       const range = suggestion.span === undefined ? defaultRange : session.range(suggestion.span);
       return completionItem(suggestion, index, { range, uri: textDocument.uri }, session);
     });

@@ -71,15 +71,20 @@ export function suggestInString(
 /** Suggests the values of an option. In a comma-separated list each part is completed separately. */
 function suggestQuoted(position: FilePosition, cursor: Cursor, { text, rest, start }: StringCursor): Suggestions {
   const { source, offset } = position;
-  const separator = findListSeparator(position, cursor);
+  const isZk = cursor.section === undefined && ["zk", "master"].includes(cursor.setting?.key.text ?? "");
+  // Only the ensemble after the credentials is replaced, as if `@` separated the items of a list.
+  if (isZk && (rest.includes("@") || (text.includes("@") && text.startsWith("zk://")))) return [];
+  const listSeparator = findListSeparator(position, cursor);
+  const separator = isZk ? "@" : listSeparator;
   const [before, after] = separator === undefined ? [[text], [rest]] : [text.split(separator), rest.split(separator)];
   const others = new Set([...before.slice(0, -1), ...after.slice(1)].map((part) => part.trim()));
   const [typed = "", tail = ""] = [before.at(-1)?.trimStart(), after[0]?.trimEnd()];
   const span = { source, start: Math.max(start, offset - typed.length), end: offset + tail.length };
-  const words = suggestWords(position, separator === undefined ? cursor : { ...cursor, steps: [{ kind: "item" }] });
+  const words = suggestWords(position, listSeparator === undefined ? cursor : { ...cursor, steps: [{ kind: "item" }] });
   // A quoted `"true"` isn't a boolean.
   const quotable = words.filter(({ label }) => label !== "true" && label !== "false" && !others.has(label));
-  return quotable.map((word) => ({ ...word, snippet: literal(word.label), span }));
+  const fitting = isZk && text.includes("@") ? quotable.filter(({ kind }) => kind === "ensemble") : quotable;
+  return fitting.map((word) => ({ ...word, snippet: literal(word.label), span }));
 }
 
 /** Suggests names for `${…}`. */

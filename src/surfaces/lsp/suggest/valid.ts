@@ -3,6 +3,7 @@ import { plainText, type Datum } from "../../../compiler/catalog/datum.ts";
 import type { Option } from "../../../compiler/catalog/option.ts";
 import { readValue } from "../../../compiler/catalog/types.ts";
 import { inVersionRange, type Version } from "../../../compiler/catalog/version.ts";
+import { referenceIn } from "../../../compiler/catalog/zk-reference.ts";
 import { packagingsIn, userName } from "../../../compiler/link/roles/deployment.ts";
 import { findOption } from "../../../compiler/link/roles/option-lookup.ts";
 import {
@@ -11,7 +12,6 @@ import {
   languageSetting,
   levelNames,
 } from "../../../compiler/link/values/language-settings.ts";
-import { isEnsemblePath } from "../../../compiler/link/values/zk.ts";
 import { backupIntervals } from "../../../compiler/model/backup.ts";
 import type { Member } from "../../../compiler/model/cluster.ts";
 import { featureLimit } from "../../../compiler/model/conditions.ts";
@@ -85,8 +85,12 @@ function chooseTopLevelFilter(position: FilePosition, { declaration, setting }: 
       case "ids":
         return value.kind === "map";
       case "zk":
-      case "master":
-        return isEnsemblePath(value) ? startsWithEnsemble(text, position) : matchesType(value, option);
+      case "master": {
+        const reference = referenceIn(value);
+        if (reference === undefined) return matchesType(value, option);
+        if (reference.hasCredentials && declaration?.kind === "client") return false;
+        return startsWithEnsemble(reference.location, position);
+      }
       case "user":
         // A client's user is one of ZooKeeper, not of the operating system.
         return declaration?.kind === "client" ? matchesType(value, option) : userName.test(text);
