@@ -10,6 +10,7 @@ import { layoutOf } from "../../model/layout-of.ts";
 import { roleWithVerb, roleTitle } from "../../model/role-title.ts";
 import type { ClusterRecord } from "../../record/record.ts";
 import { declareChangeCheck, mergeNodes, type Finding } from "../check.ts";
+import { zkAssignment } from "../clients/keep-credentials.ts";
 import { previousEnsembleName } from "./ensemble-moves.ts";
 import { compareZkState, movedZkState, predecessorOf, serversOption, type ZkMove } from "./framework-state.ts";
 import { movedDirectories, previousService } from "./previous.ts";
@@ -146,7 +147,8 @@ function describeZkMove(
     const remedy = "use those servers again; if only the addresses of the ensemble changed, allow this warning";
     return { place: `${from} at ${servers}`, label: "was in another ensemble", remedy };
   }
-  const zk = assignment(role, "zk", name + from);
+  const [member] = role.members;
+  const zk = zkAssignment(role, member && settingOf(member, option), name + from);
   // The Chronos package reads its own servers from the masters' URL.
   const followsMasters = role.members.some((member) =>
     layoutOf(member)?.files.some(({ alsoRead }) => alsoRead?.includes(serversOption(role) ?? "")),

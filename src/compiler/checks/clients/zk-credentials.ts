@@ -1,21 +1,24 @@
 // zk-credentials: credentials in a ZooKeeper URL for a daemon that only accepts a server list.
+import { showCredentials } from "../../catalog/zk-reference.ts";
 import { advise, assignment, either } from "../../diagnostics/advice.ts";
 import { type Member, type Setting, settingOf } from "../../model/cluster.ts";
 import { launchPackaging } from "../../model/launch.ts";
 import { layoutOf } from "../../model/layout-of.ts";
+import { optionOf } from "../../model/member-settings.ts";
 import { roleTitle } from "../../model/role-title.ts";
 import { declareCheck } from "../check.ts";
 import { settingSpan, writtenKey } from "../../model/spans.ts";
 import { existingFilesAt } from "../../diagnostics/spell.ts";
+import { definitionOf } from "./keep-credentials.ts";
 
 export default declareCheck({
   code: "zk-credentials",
   severity: "error",
   appliesDuringRollout: true,
   allowable: false,
-  existingFiles: { help: "remove the credentials from the URL" },
+  existingFiles: { help: "remove the credentials from the URL; Chronos 3.0 and later take them in `zk_auth`" },
   title: "unsupported credentials in a ZooKeeper URL",
-  why: `Chronos gets its ZooKeeper servers as a plain list. The package's wrapper creates that list from /etc/mesos/zk, which contains the masters' ZooKeeper URL. Any credentials in it (\`zk://user:password@…\`) end up in front of the first server. Chronos rejects that and exits, with the password on its command line. Credentials in Chronos's own ZooKeeper URL cannot be part of the list, so Chronos would connect without them, and ZooKeeper would deny access to its state.`,
+  why: `Chronos gets its ZooKeeper servers as a plain list. The package's wrapper creates that list from /etc/mesos/zk, which contains the masters' ZooKeeper URL. Any credentials in it (\`zk://user:password@…\`) end up in front of the first server. Chronos rejects that and exits, with the password on its command line. Credentials in Chronos's own ZooKeeper URL cannot be part of the list, so Chronos would connect without them, and ZooKeeper would deny access to its state. Since version 3.0, Chronos takes them in \`zk_auth\`.`,
   bad: `
 cluster c { os = centos7 }
 let ZK = secret("env:ZK")
@@ -44,7 +47,7 @@ framework chronos on m[1..2] { zk_path = "/chronos" }  # mesosc: allow secret-ex
             label: `${isOwn ? "" : `${file} `}contains credentials`,
             help:
               isOwn || others.length === 0
-                ? "remove the credentials: `zk = ENSEMBLE/PATH`"
+                ? moveCredentials(member, setting)
                 : advise`use a packaging without this problem: ${either(
                     others.map((name) => assignment(role, "packaging", name)),
                     " or ",
@@ -55,6 +58,18 @@ framework chronos on m[1..2] { zk_path = "/chronos" }  # mesosc: allow secret-ex
     }
   },
 });
+
+/** The option in which a daemon with a plain server list takes its credentials. */
+const credentialsOption = "zk_auth";
+
+function moveCredentials(member: Member, setting: Setting): string {
+  const { title, options } = member.role.target;
+  const moved = `move the credentials to \`${credentialsOption} = "${showCredentials(definitionOf(setting))}"\``;
+  if (optionOf(member, credentialsOption) !== undefined) return moved;
+  const since = options.get(credentialsOption)?.since;
+  const otherwise = `${title} ${member.release} can't authenticate to ZooKeeper, so it needs a path without an ACL`;
+  return since === undefined ? otherwise : `with ${title} ${since} or later, ${moved}; ${otherwise}`;
+}
 
 /** URLs in shared files from which the wrapper also reads the servers, with the path of the file. */
 function fromSharedFiles(member: Member) {

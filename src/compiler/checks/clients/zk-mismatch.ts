@@ -7,11 +7,13 @@ import { type Span, partOf, spanText } from "../../text/source.ts";
 import { type Finding, declareCheck } from "../check.ts";
 import { removeSetting } from "../fixes.ts";
 import { keyInSource, settingSpan, writtenKey } from "../../model/spans.ts";
+import { ensembleNameOf } from "../../model/clients/zk-state.ts";
 import type { ZkUse } from "../../model/clients/zk-uses.ts";
 import { existingFilesAt } from "../../diagnostics/spell.ts";
 import { formatList } from "../../diagnostics/wording.ts";
 import { comparePaths, findUrlMismatches, formatServer, type Difference, type UrlMismatch } from "./compare-urls.ts";
 import { findForeignServers } from "./foreign-servers.ts";
+import { hasWrittenCredentials, replaceLocation, showReference } from "./keep-credentials.ts";
 import { findRepeatedServers } from "./repeated-servers.ts";
 
 export default declareCheck({
@@ -95,7 +97,8 @@ type Suggestion = Pick<Finding, "help" | "fix">;
 const literalUrl = /^"?zk:\/\//;
 
 /** In a cluster file, mesosc generates the URL if the setting is removed or refers to an ensemble. */
-function suggestGeneratedUrl(mismatch: UrlMismatch, { masters }: Cluster): Suggestion {
+function suggestGeneratedUrl(mismatch: UrlMismatch, cluster: Cluster): Suggestion {
+  const { masters } = cluster;
   const {
     use: { setting, purpose, servers },
     ensembleReference,
@@ -110,6 +113,7 @@ function suggestGeneratedUrl(mismatch: UrlMismatch, { masters }: Cluster): Sugge
     if (masters.members.some(({ unsetOptions }) => unsetOptions.has("zk")))
       return { help: `set \`${writtenKey(setting)}\` to the host and port of the master` };
   }
+  if (hasWrittenCredentials(setting)) return suggestWithCredentials(mismatch, cluster);
   if (ensembleReference === undefined) {
     return {
       help: `remove the \`${writtenKey(setting)}\` setting, and mesosc generates the correct URL for every node`,
@@ -119,9 +123,25 @@ function suggestGeneratedUrl(mismatch: UrlMismatch, { masters }: Cluster): Sugge
   const { valueSpan } = setting;
   const isLiteral = valueSpan !== undefined && literalUrl.test(spanText(valueSpan));
   return {
-    help: `write \`${ensembleReference}\` to use the servers of the ensemble; declare external servers with \`ensemble NAME { servers = [...] }\`, and with \`alias_of\` if they are other addresses of the same ensemble`,
+    help: adviseReference(ensembleReference),
     fix: isLiteral ? replaceText(valueSpan, ensembleReference) : undefined,
   };
+}
+
+/** Removing the setting would remove its credentials too, so this proposes a reference wherever there is an ensemble. */
+function suggestWithCredentials(
+  { use, against, expected, ensembleReference }: UrlMismatch,
+  cluster: Cluster,
+): Suggestion {
+  const name = ensembleNameOf(cluster, expected?.servers ?? use.servers ?? []);
+  const path = expected?.path ?? use.path;
+  const location = ensembleReference ?? (name === undefined || path === undefined ? undefined : name + path);
+  if (location === undefined) return { help: `keep the credentials, and change the rest to match ${against}` };
+  return { help: adviseReference(showReference(use.setting, location)), fix: replaceLocation(use.setting, location) };
+}
+
+function adviseReference(reference: string): string {
+  return `write \`${reference}\` to use the servers of the ensemble; declare external servers with \`ensemble NAME { servers = [...] }\`, and with \`alias_of\` if they are other addresses of the same ensemble`;
 }
 
 /** Existing files have to spell out the URL on each host. */

@@ -7,6 +7,7 @@ import { declareCheck } from "../check.ts";
 import { isWritten, settingSpan, writtenKey } from "../../model/spans.ts";
 import { type ZkUse, usualStatePath, zkUses } from "../../model/clients/zk-uses.ts";
 import { either, forClusterFiles } from "../../diagnostics/advice.ts";
+import { showReference } from "./keep-credentials.ts";
 
 export default declareCheck({
   code: "zk-path-missing",
@@ -30,7 +31,10 @@ masters on m[1..3] { zk = zk://10.0.0.1:2181,10.0.0.2:2181,10.0.0.3:2181 }
           label: `missing path, such as ${path}`,
           help: either([
             `add ${path} after the last server`,
-            forClusterFiles(role, `write \`ENSEMBLE${path}\` to let mesosc generate the URL`),
+            forClusterFiles(
+              role,
+              `write \`${showReference(use.setting, `ENSEMBLE${path}`)}\` to let mesosc generate the URL`,
+            ),
           ]),
           fix: append(use, path),
         };

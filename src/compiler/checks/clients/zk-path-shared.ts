@@ -1,10 +1,13 @@
 // zk-path-shared: two daemons that store their state under the same ZooKeeper path.
+import type { Fix } from "../../diagnostics/code.ts";
+import type { Cluster } from "../../model/cluster.ts";
 import { roleTitle } from "../../model/role-title.ts";
 import { declareCheck } from "../check.ts";
 import { removeSetting } from "../fixes.ts";
 import { isWritten, settingSpan } from "../../model/spans.ts";
-import { zkStatesOf, type ZkState } from "../../model/clients/zk-state.ts";
+import { ensemblesAt, zkStatesOf, type ZkState } from "../../model/clients/zk-state.ts";
 import { usualStatePath } from "../../model/clients/zk-uses.ts";
+import { hasWrittenCredentials, replaceLocation } from "./keep-credentials.ts";
 
 export default declareCheck({
   code: "zk-path-shared",
@@ -38,9 +41,16 @@ framework marathon on m[1..2] { zk = main/mesos }
           label: `already used by ${holder}`,
           help: `use a separate path for each; the default is ${own}`,
           related: [{ span: settingSpan(first.setting, first.role), message: `path of ${holder}` }],
-          fix: own === claim.path ? undefined : removeSetting(second.setting),
+          fix: own === claim.path ? undefined : resetPath(second, cluster),
         };
       }
     }
   },
 });
+
+/** Restores the default path. A setting with credentials has to stay. */
+function resetPath({ role, setting, ensemble: [address = ""] }: ZkState, cluster: Cluster): Fix | undefined {
+  if (!hasWrittenCredentials(setting)) return removeSetting(setting);
+  const [ensemble] = ensemblesAt(cluster, address);
+  return ensemble && replaceLocation(setting, ensemble.name + usualStatePath(role));
+}

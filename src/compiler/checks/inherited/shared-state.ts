@@ -1,7 +1,7 @@
 // Finds the masters and frameworks of different clusters that use the same path in the same ZooKeeper ensemble.
 import { firstOfEach, groupBy } from "../../../support/group-by.ts";
 import { memoize } from "../../../support/memoize.ts";
-import { advise, assignment } from "../../diagnostics/advice.ts";
+import { advise } from "../../diagnostics/advice.ts";
 import { diagnose } from "../../diagnostics/code.ts";
 import { ensemblesAt, routableAddresses, zkStatesOf, type ZkState } from "../../model/clients/zk-state.ts";
 import { usualStatePath } from "../../model/clients/zk-uses.ts";
@@ -10,6 +10,7 @@ import { normalHost } from "../../model/network/normal-host.ts";
 import { roleTitle } from "../../model/role-title.ts";
 import { settingSpan } from "../../model/spans.ts";
 import type { Span } from "../../text/source.ts";
+import { zkAssignment } from "../clients/keep-credentials.ts";
 import { stateShared } from "../codes.ts";
 import { areSeparateNetworks, ownSpan, type ClusterFile, type Shared } from "./cluster-file.ts";
 
@@ -71,7 +72,7 @@ function describe(own: Claim, other: Claim): Shared {
   const ensemble = ensemblesAt(file.checked, address)[0]?.name;
   const ownPath = `${usualStatePath(role)}-${file.checked.name}`;
   const canSuggest = ensemble !== undefined && ownPath !== path;
-  const example = canSuggest ? advise`, such as ${assignment(role, "zk", ensemble + ownPath)}` : "";
+  const example = canSuggest ? advise`, such as ${zkAssignment(role, state.setting, ensemble + ownPath)}` : "";
   const words = {
     message: `the ZooKeeper path of ${roleTitle(role)}, ${address}${path}, is also used by ${roleTitle(other.state.role)} of cluster \`${otherName}\``,
     label: `also used by cluster ${otherName}`,

@@ -4,6 +4,7 @@ import { type Setting, settingOf } from "../../model/cluster.ts";
 import { daemonTitle } from "../../model/role-title.ts";
 import { isPassed } from "../../model/secret-settings.ts";
 import { declareRoleCheck } from "../check.ts";
+import { hasWrittenCredentials } from "../clients/keep-credentials.ts";
 import { removeSetting } from "../fixes.ts";
 import { laterFirst, relationsOf } from "../../model/option-relations.ts";
 import { hasValue } from "../../model/option-values.ts";
@@ -50,7 +51,7 @@ masters on m[1..3] {
         span: here.keySpan ?? settingSpan(here, role),
         ...names(named(here), named(there)),
         related: there.keySpan && [{ span: there.keySpan, message: "set here" }],
-        fix: removeSetting(here),
+        fix: hasWrittenCredentials(here) ? undefined : removeSetting(here),
       };
     }
   },

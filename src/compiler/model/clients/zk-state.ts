@@ -7,6 +7,7 @@ import { memoize } from "../../../support/memoize.ts";
 import type { Cluster, Ensemble, Role, Setting } from "../cluster.ts";
 import { isLoopback } from "../network/loopback.ts";
 import { normalHost } from "../network/normal-host.ts";
+import type { HostPort } from "../../catalog/value.ts";
 import { sameHost, zkUses } from "./zk-uses.ts";
 
 /** Each address is a result of `serverAddress`, such as `10.0.0.1:2181`. */
@@ -50,6 +51,11 @@ export function ensembleAt(cluster: Cluster, addresses: readonly string[]): Ense
 /** The declared ensembles and aliases that list the address. */
 export function ensemblesAt(cluster: Cluster, address: string): readonly Ensemble[] {
   return (indexOf(cluster).byAddress.get(address) ?? []).map(({ ensemble }) => ensemble);
+}
+
+/** The name of a declared ensemble or alias that has one of these servers. */
+export function ensembleNameOf(cluster: Cluster, servers: readonly HostPort[]): string | undefined {
+  return servers.flatMap(({ host, port }) => ensemblesAt(cluster, serverAddress(cluster, host, port)))[0]?.name;
 }
 
 /** The addresses of a declared ensemble and of its aliases. */
