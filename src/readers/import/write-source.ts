@@ -5,6 +5,7 @@ import type { Header } from "./header.ts";
 import type { ImportedNode } from "./nodes/imported-node.ts";
 import type { ExternalEnsemble, ImportedRole } from "./roles/imported-role.ts";
 import type { ImportedCluster } from "./roles/infer-roles.ts";
+import { secretOfVariable } from "./settings/extracted-files.ts";
 import { createNodeSettings, type NodeSettings } from "./settings/node-settings.ts";
 import { collapseRows, createSelector, selectorText, type Selector, type Term } from "./nodes/node-names.ts";
 import { placeSettings, type PlacedSetting, type DaemonSettings } from "./settings/place-settings.ts";
@@ -26,6 +27,8 @@ export function writeSource(cluster: ImportedCluster, header: Header, settings: 
   const text = [
     writeHeader(header),
     ...groups.flatMap((similar) => nodeLines(similar, nodeSettings)),
+    "\n",
+    ...writeVariables(roles.flatMap(({ placed }) => placed)),
     "\n",
     ...cluster.external.map(writeExternal),
     ...roles.map(({ role, placed }) => writeRole(role, placed, select)),
@@ -68,6 +71,13 @@ function writeAddress(address: string): string {
   if (address === "") return "";
   const isHostName = /[a-z]/i.test(address) && !isIPv6(address);
   return isHostName ? ` at "${address}"` : ` at ${address}`;
+}
+
+/** Apart from the nodes' settings, an imported string only refers to secrets. */
+function writeVariables(placed: readonly PlacedSetting[]): readonly string[] {
+  const parts = placed.flatMap(({ setting: [, value] }) => (value.kind === "string" ? value.parts : []));
+  const names = parts.flatMap((part) => (part.kind === "interpolation" && !part.path.includes(".") ? part.path : []));
+  return [...new Set(names)].map((name) => `let ${name} = ${writeValue(secretOfVariable(name))}\n`);
 }
 
 function writeExternal({ name, servers, aliasOf }: ExternalEnsemble): string {

@@ -2,6 +2,7 @@
 import { reveal, Secret, type Text } from "../../../support/secret.ts";
 import type { NewValue } from "../../../compiler/syntax/literal-value.ts";
 import type { NewFile } from "../../hosts/stores/create-files.ts";
+import type { StringPart } from "./setting-values.ts";
 
 export interface ExtractedFiles {
   readonly all: () => readonly NewFile[];
@@ -9,6 +10,8 @@ export interface ExtractedFiles {
   readonly read: (path: string) => string | undefined;
   /** Returns the reference for the cluster file: `secret("file:secrets/main-credentials")`. */
   readonly addSecret: (name: string, text: string) => NewValue;
+  /** Like `addSecret`, for a part of a string. Returns `${zk_password}`, whose variable `secretOfVariable` defines. */
+  readonly addSecretVariable: (name: string, text: string) => StringPart;
   /** Returns `file("files/masters-acls")`. */
   readonly addFile: (name: string, text: string) => NewValue;
 }
@@ -30,8 +33,17 @@ export function createExtractedFiles(): ExtractedFiles {
     all: () => [...files].map(([path, content]) => ({ path, content })),
     read,
     addSecret: (name, text) => callTo("secret", `file:${add(`secrets/${name}`, text, new Secret(text))}`),
+    addSecretVariable: (name, text) => ({
+      kind: "interpolation",
+      path: add(`secrets/${name}`, text, new Secret(text)).slice("secrets/".length).replaceAll("-", "_"),
+    }),
     addFile: (name, text) => callTo("file", add(`files/${name}`, text, text)),
   };
+}
+
+/** `secret("file:secrets/zk-password")` for `zk_password`. */
+export function secretOfVariable(name: string): NewValue {
+  return callTo("secret", `file:secrets/${name.replaceAll("_", "-")}`);
 }
 
 function callTo(name: string, text: string): NewValue {

@@ -18,7 +18,7 @@ import { replacementsOf } from "../../../compiler/targets/defaults.ts";
 import { withoutPort } from "../nodes/host-names.ts";
 import type { ImportedDaemon } from "../nodes/imported-node.ts";
 import type { ExtractedFiles } from "./extracted-files.ts";
-import { listOf, settingsFor, type SettingEntry } from "./setting-values.ts";
+import { listOf, settingsFor, stringOf, type SettingEntry } from "./setting-values.ts";
 import { toWordOrString, wordOf } from "../../../formatter/write-value.ts";
 
 export interface OptionContext {
@@ -83,7 +83,8 @@ function convertOption(
 
   if (content !== undefined) return [[key, convertContent(option, content, isPrivate, fileName, context.files)]];
   // The contents of a file can be secret, but its path isn't.
-  if (hasSecret(configured) && !isFilePath(option, text)) return [[key, extractSecret(text, fileName, context)]];
+  if (hasSecret(configured) && !isFilePath(option, text))
+    return [[key, toReferenceWithCredentials(option, text, context) ?? extractSecret(text, fileName, context)]];
   const ensemblePath = toEnsemblePath(text, context);
   return ensemblePath === undefined ? settingsFor(option, key, text) : [[key, ensemblePath]];
 }
@@ -147,6 +148,21 @@ function toEnsemblePath(text: string, context: OptionContext): NewValue | undefi
   const ensemble = findEnsemble(servers, context);
   if (ensemble === undefined || credentials !== undefined || path === "") return undefined;
   return wordOf(`${ensemble.name}${path}`);
+}
+
+/** Converts `zk://mesos:hunter2@a:2181,b:2181/mesos` to `"mesos:${zk_password}@main/mesos"`, and extracts the password. */
+function toReferenceWithCredentials({ type }: Option, text: string, context: OptionContext): NewValue | undefined {
+  const { credentials = "", servers = [], path = "" } = splitZkUrl(text) ?? {};
+  const [, user, password] = /^([\w.-]+):(\S+)$/.exec(credentials) ?? [];
+  const ensemble = findEnsemble(servers, context);
+  if (ensemble === undefined || user === undefined || password === undefined) return undefined;
+  if ((type !== "zk" && type !== "master") || !/^[^:,@]+$/.test(path)) return undefined;
+  // A URL with another port or a repeated server stays as it is, so that the checks report the mistake.
+  const ports = ensemble.servers.map(({ clientPort }) => `:${clientPort}`);
+  if (servers.length !== ports.length || !servers.every((server) => ports.some((port) => server.endsWith(port))))
+    return undefined;
+  const variable = context.files.addSecretVariable("zk-password", password);
+  return stringOf([{ kind: "text", text: `${user}:` }, variable, { kind: "text", text: `@${ensemble.name}${path}` }]);
 }
 
 /** The ensemble that has exactly these servers. */

@@ -282,7 +282,7 @@ test("a URL with a password has the servers of the ensemble", async () => {
     "/srv/myid": "1\n",
     "/etc/hosts": "10.0.0.1 first\n",
   });
-  expect(output).toMatch(/zk += secret\(/);
+  expect(output).toMatch(/zk += "a:\$\{zk_password\}@main\/mesos"/);
   expect(output).not.toMatch(/zk-mismatch|a secret →/);
 });
 
