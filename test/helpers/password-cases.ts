@@ -10,11 +10,11 @@ export const certainPasswords: readonly string[] = [
   "/bin/register --password «hunter2» --port 1",
   "curl -su admin:«hunter2» -H 'Authorization: Bearer «c0ffee»'",
   "https://«user:x@y»@host/path",
-  'zk = "mesos:«x@y,z»@main"',
-  "mesos:«hunter2»@main/mesos",
 ];
 
 export const suspectedPasswords: readonly string[] = [
+  'zk = "mesos:«x@y,z»@main"',
+  "mesos:«hunter2»@main/mesos",
   String.raw`  user_kafka="«x\"y»";`,
   "-Djmxremote.pwd=«x» -Dsmtp.userPass=«y»",
   "-Djavax.net.ssl.trustStorePassword=«admin»",
