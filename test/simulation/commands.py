@@ -306,6 +306,7 @@ class Shell:
         self.lines += [f"released {holder}" for holder in host.released]
         self.lines += [f"storage {each}" for each in host.storage if self._is_set("with_storage")]
         self.lines += [f"connected {each}" for each in host.connected]
+        self.lines += [f"dynamic-ports {host.dynamic_ports}", *(f"bridge {each}" for each in host.bridges)]
         self.lines += [f"here {host.index} {host.boot}", "end"]
 
     def do_preflight(self) -> None:

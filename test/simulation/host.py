@@ -292,7 +292,9 @@ class Host:
     """The data directories that aren't known to survive a reboot, as `gather` prints them."""
     drifted_bundles: list[str] = field(default_factory=list)
     connected: list[str] = field(default_factory=list)
-    """The connections from other hosts, as `gather` prints them."""
+    """The connections from other hosts, as `gather` prints them. So are the next two."""
+    dynamic_ports: str = "32768 60999"
+    bridges: list[str] = field(default_factory=list)
     rejects_bundles: bool = False
     """The activation of a bundle fails."""
     rejects_backups: bool = False

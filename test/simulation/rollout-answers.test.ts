@@ -238,6 +238,14 @@ const withClients: Event = {
   hosts: { z2: { connected: ["0885 0A090001", "0885 0A090002", "0885 0A090003", "0050 0A090004"] } },
 };
 const ignoring = (codes: string): Event => ({ ...withClients, variables: { mesosc_ignore_preflight: codes } });
+const withOneAgent = (kind: string, more = ""): string =>
+  `${firewalled("123", kind).source}masters on z1\nagents on z2\n${more}client ops at 10.9.0.1 { uses = [masters, tasks] }\n`;
+/** Enables the firewall while the agent z2 has these attributes. Port 9C40 is 40000, 238C is 9100, and 7918 is 31000. */
+const agentRestricted = (z2: object, more = ""): Event[] => [
+  { source: withOneAgent("none", more) },
+  { source: withOneAgent("nftables", more), hosts: { z2 } },
+];
+const docker = { bridges: ["docker0 AC110000 FFFF0000"] };
 const onlyOpened: Event = { ...firewalled("124"), tags: ["c-firewall"] };
 const withSolr = (source: string, path = "solr"): Event => ({ source: `${source}client solr { zk = main/${path} }\n` });
 const replacements = [1, 2, 3, 4].map((first) => {
@@ -329,6 +337,39 @@ const cases: Readonly<Record<string, Case>> = {
   "a firewall is refused if the connections are unknown": [
     [deployed, { ...threeRestricted, hosts: { z2: { connected: ["unknown"] } } }],
     { ...refused("mesosc_ignore_preflight=connected:unknown"), bundles: [] },
+  ],
+  "a firewall that would cut off another program's dynamic port is refused": [
+    agentRestricted({ connected: ["9C40 0A090001", "238C 0A090001"] }),
+    { ...refused("10.9.0.1, which is connected to port 40000 among the host's dynamic ports"), bundles: [] },
+  ],
+  "a firewall is compared with the host's own dynamic ports": [
+    agentRestricted({
+      connected: ["9C40 0A090001", "238C 0A090001", "7918 0A090001"],
+      dynamic_ports: "1024 65535 80,39990-40000",
+    }),
+    refused("10.9.0.1, which is connected to port 9100 among"),
+  ],
+  "a firewall is refused if the dynamic ports are unknown": [
+    agentRestricted({ dynamic_ports: "unknown" }),
+    refused("its range of dynamic ports can't be read"),
+  ],
+  "a firewall keeps the connections of containers to their agent's tasks, and of executors to their agent": [
+    agentRestricted({
+      bridges: [...docker.bridges, "mesos-cni0 C0A80000 FFFF0000"],
+      connected: ["7918 AC110002", "13BB C0A80002"],
+    }),
+    { status: 0 },
+  ],
+  "a firewall that would cut a container off from its agent's port is refused": [
+    agentRestricted({ ...docker, connected: ["13BB AC110002"] }),
+    refused("172.17.0.2, which is connected to port 5051"),
+  ],
+  "a firewall doesn't count a master's connection to a framework that is about to get a fixed port": [
+    agentRestricted(
+      { connected: ["9C40 0A000001", "9C40 0A090001"] },
+      'framework chronos on z2 { zk_path = "/chronos" }\nclient cron at 10.9.0.1 { uses = [chronos] }\n',
+    ),
+    refused("on z2:\nz2: the firewall would cut off 10.9.0.1, which is connected to port 40000"),
   ],
   "a firewall cuts off a server that leaves": [
     [threeRestricted, { ...firewalled("124"), hosts: { z2: { connected: ["0F30 0A000003"] } } }],

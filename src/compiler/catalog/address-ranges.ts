@@ -14,6 +14,27 @@ export function mergeAddresses(texts: readonly string[]): readonly string[] {
   return mergeRanges(texts).map(printRange);
 }
 
+/** Merges the addresses that overlap, or also those that are adjacent. The keys are sorted, and each has the items that it contains. */
+export function groupAddresses<Item extends { readonly text: string }>(
+  items: readonly Item[],
+  merged: "overlapping" | "adjacent",
+): ReadonlyMap<string, readonly Item[]> {
+  const gap = merged === "adjacent" ? 1n : 0n;
+  const sorted = items
+    .map((item) => ({ ...parseRange(item.text), own: [item] }))
+    .sort((left, right) => Number(left.first - right.first));
+  const groups: typeof sorted = [];
+  for (const next of sorted) {
+    const previous = groups.at(-1);
+    if (previous === undefined || next.first > previous.last + gap) groups.push(next);
+    else {
+      if (next.last > previous.last) previous.last = next.last;
+      previous.own.push(...next.own);
+    }
+  }
+  return new Map(groups.map((group) => [printRange(group), group.own]));
+}
+
 /** The addresses of `texts` that aren't in `excluded`, in the shortest notation. Throws for an invalid address. */
 export function subtractAddresses(texts: readonly string[], excluded: readonly string[]): readonly string[] {
   const gaps = mergeRanges(excluded);

@@ -1,74 +1,65 @@
 // The rules of a node's firewall, as the input of targets/runtime/host/firewall/table.hbs, and as settings for plans.
-import { firstOfEach, groupBy } from "../../support/group-by.ts";
-import { memoize, memoizeByText } from "../../support/memoize.ts";
-import { mergeAddresses, subtractAddresses } from "../catalog/address-ranges.ts";
+import { groupBy } from "../../support/group-by.ts";
+import { memoizeByText } from "../../support/memoize.ts";
 import type { Origin } from "../model/cluster.ts";
-import type { ConnectionSource } from "../model/network/connection-sources.ts";
 import type { OwnPort } from "../model/network/connections.ts";
 import { formatPorts } from "../model/network/destinations.ts";
 import { printRule } from "../record/firewall-rules.ts";
 import type { View } from "../targets/render.ts";
+import { addressesOf, listedSources, namedSets, setView, type NamedSets } from "./firewall-sets.ts";
 import type { Quoter } from "./quoter.ts";
 
-/** nftables can't match a name, and `check` reports each one. */
-const addressesOf = memoize(({ addresses }: ConnectionSource): readonly string[] =>
-  mergeAddresses(addresses.filter(({ kind }) => kind !== "name").map(({ text }) => text)),
-);
-
-const setsOf = memoize((source: ConnectionSource) =>
-  Array.from(
-    groupBy(addressesOf(source), (text) => (text.includes(":") ? "ip6" : "ip")),
-    ([family, all]) => ({
-      family,
-      text: all.length === 1 ? all[0] : `{ ${all.join(", ")} }`,
-    }),
-  ),
-);
-
-/**
- * Omits a role if the networks of clients contain all its addresses, and those don't merge into a single range. Each agent admits
- * all agents, so otherwise the size of a cluster's tables grows with the square of their number. A single range is short, and
- * stays.
- */
-const listedSources = memoize(({ sources }: OwnPort): readonly ConnectionSource[] => {
-  const networks = sources.filter(({ client }) => client !== undefined).flatMap(addressesOf);
-  const isCovered = (own: readonly string[]): boolean =>
-    own.length > 1 && subtractAddresses(own, networks).length === 0;
-  return sources.filter((source) => source.client !== undefined || !isCovered(addressesOf(source)));
-});
-
-export function ruleView(port: OwnPort, quoter: Quoter): View {
-  const { role, title, protocol, ports, purpose, key } = port;
-  const match = `${protocol} dport ${formatPorts(ports)}`;
-  const origin: Origin = { kind: "derived", how: `\`${key}\` of ${title}`, from: [role.span] };
-  const portOrigins = (): readonly Origin[] =>
-    port.endpoints
-      .flatMap(({ member }) => member?.settings.get(key)?.origin ?? [])
-      .filter(({ kind }) => kind === "written");
+export function tableView(ports: readonly OwnPort[], quoter: Quoter): View {
+  const sets = namedSets(ports);
+  const dynamic = ports.filter((port) => port.ports === undefined);
+  const single = ports.filter(({ ports: range }) => range !== undefined && range.first === range.last);
+  // The host's outgoing connections can use the free ports of a range, so the table has an exception before the ranges.
+  const ranges = ports.filter(({ ports: range }) => range !== undefined && range.first < range.last);
+  const agentPorts = single.filter(({ role, serves }) => role.kind === "agents" && serves === "api");
   return {
-    ports: quoter.quote({ text: match, origin, moreOrigins: portOrigins }),
-    title: comment(`${title}: ${purpose}`),
-    sources: listedSources(port).flatMap((source) => {
-      const from = [(source.client ?? source.role ?? role).span];
-      const declared: Origin = { kind: "derived", how: `the addresses of ${source.title}`, from };
-      return setsOf(source).map(({ family, text }) => ({
-        ports: match,
-        family,
-        addresses: quoter.quote({
-          text,
-          origin: declared,
-          moreOrigins: () => [...portOrigins(), ...addressOrigins(source)],
-        }),
-        title: comment(source.title),
-      }));
+    sets: [...sets.values()].flat().map((set) => setView(set, quoter)),
+    fixed: [...single, ...ranges].map((port) => ({
+      ...ruleView(port, sets, quoter),
+      isBeforeRanges: port === ranges[0] && dynamic.length > 0,
+    })),
+    dynamic: dynamic.length > 0 && dynamic.map((port) => ruleView(port, sets, quoter)),
+    dynamicTitle: quoter.quote({
+      text: comment(dynamic.map(titleOf).join("; ")),
+      moreOrigins: () => dynamic.map(originOf),
     }),
+    agentPorts: agentPorts.length > 0 && agentPorts.map((port) => matchOf(port, quoter)),
   };
 }
 
-function addressOrigins({ addresses }: ConnectionSource): readonly Origin[] {
-  // A JSON file has a span for each address, so it is cited once.
-  const distinct = firstOfEach(addresses, ({ span }) => (span.source.readBy === undefined ? span : span.source));
-  return distinct.map(({ span }) => ({ kind: "written", span }));
+function ruleView(port: OwnPort, sets: NamedSets, quoter: Quoter): Readonly<Record<string, View>> {
+  const ports = matchOf(port, quoter);
+  const title = comment(titleOf(port));
+  const sources = listedSources(port)
+    .flatMap((source) => sets.get(source) ?? [])
+    .map(({ name, family, origin }) => ({ ports, title, family, set: quoter.quote({ text: name, origin }) }));
+  return { ports, title, sources, isTcp: port.protocol === "tcp" };
+}
+
+/** `tcp dport 2181`. */
+function matchOf(port: OwnPort, quoter: Quoter): string {
+  const { protocol, ports, endpoints, key } = port;
+  return quoter.quote({
+    text: `${protocol} dport ${formatPorts(ports)}`,
+    origin: originOf(port),
+    moreOrigins: () =>
+      endpoints
+        .flatMap(({ member }) => member?.settings.get(key)?.origin ?? [])
+        .filter(({ kind }) => kind === "written"),
+  });
+}
+
+function originOf({ role, title, ports, key, purpose }: OwnPort): Origin {
+  const how = ports === undefined ? `the dynamic ports of ${title} (${purpose})` : `\`${key}\` of ${title}`;
+  return { kind: "derived", how, from: [role.span] };
+}
+
+function titleOf({ title, purpose }: OwnPort): string {
+  return `${title}: ${purpose}`;
 }
 
 /** nft has no escapes, and limits the length of a comment. */

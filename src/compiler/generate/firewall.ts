@@ -7,7 +7,7 @@ import { firewallName, firewallScriptPath, firewallSuffix } from "../record/fire
 import { render } from "../targets/render.ts";
 import type { Template } from "../targets/target.ts";
 import type { BundleDraft, BundleFile } from "./bundle-draft.ts";
-import { ruleView, settingsOf } from "./firewall-table.ts";
+import { settingsOf, tableView } from "./firewall-table.ts";
 import type { InstalledService } from "./installation.ts";
 import type { Reload } from "./tree.ts";
 
@@ -60,7 +60,7 @@ export function firewallBundles(installed: readonly InstalledService[]): BundleD
     ...((template === script || template === initScript) && { isLibrary: true }),
     write(quoter) {
       quoter.addOrigin({ kind: "written", span: setting.span });
-      const rules = template === table ? ports.map((port) => ruleView(port, quoter)) : [];
+      const rules = template === table ? tableView(ports, quoter) : false;
       return render(template, { ...names, services, enable, rules });
     },
   });

@@ -22,7 +22,8 @@ export class Quoter {
   hasUnmarkedSecret = false;
   readonly #indices = new Map<Origin, number>();
   readonly #reader: Reader;
-  readonly #isMarking: boolean;
+  /** Whether each value's position is recorded, as it is for `why`. */
+  readonly isMarking: boolean;
   /** Replaces the secrets in a value. Undefined if they are written. */
   readonly hide: ((text: Text) => string) | undefined;
 
@@ -33,7 +34,7 @@ export class Quoter {
    */
   constructor(reader: Reader, marking: "marked" | "unmarked" | "redacted" | "masked") {
     this.#reader = reader;
-    this.#isMarking = marking === "marked";
+    this.isMarking = marking === "marked";
     this.hide = marking === "redacted" ? redact : marking === "masked" ? mask : undefined;
   }
 
@@ -42,9 +43,9 @@ export class Quoter {
     const bare = (this.hide ?? revealOutline)(text);
     const quoted = this.#reader === "json" && isJson(kind, bare) ? bare : quote(this.#reader, bare);
     // A hidden secret keeps its line count, so that later line numbers stay correct.
-    const shown = this.#isMarking && text instanceof Secret ? quoted.replaceAll(/[^\n]+/g, "(secret)") : quoted;
+    const shown = this.isMarking && text instanceof Secret ? quoted.replaceAll(/[^\n]+/g, "(secret)") : quoted;
     const marked = this.mark(shown, origin);
-    const more = this.#isMarking ? moreOrigins?.() : undefined;
+    const more = this.isMarking ? moreOrigins?.() : undefined;
     return more === undefined ? marked : more.reduce((text, each) => text + this.mark("", each), marked);
   }
 
@@ -52,12 +53,12 @@ export class Quoter {
   mark(text: string, origin: Origin | undefined): string {
     if (origin === undefined) return text;
     const index = this.addOrigin(origin);
-    return this.#isMarking ? `${markStart}${index}${markMiddle}${text}${markEnd}` : text;
+    return this.isMarking ? `${markStart}${index}${markMiddle}${text}${markEnd}` : text;
   }
 
   /** Like `moreOrigins`, for the whole file. */
   addMoreOrigins(origins: () => readonly (Origin | undefined)[]): void {
-    if (this.#isMarking) for (const origin of origins()) this.mark("", origin);
+    if (this.isMarking) for (const origin of origins()) this.mark("", origin);
   }
 
   addUnmarkedSecret(): void {

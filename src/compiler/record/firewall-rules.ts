@@ -10,7 +10,7 @@ export const firewallSuffix = "-firewall";
 export const temporaryRules = "temporary rules";
 
 interface Rule {
-  /** `2181/tcp`, `31000-32000/udp` */
+  /** `2181/tcp`, `31000-32000/udp`, or `dynamic/tcp` for the kernel's range of random ports. */
   readonly ports: readonly string[];
   readonly sources: readonly string[];
 }
@@ -37,6 +37,14 @@ export function parseRule(text: RecordText | undefined): Rule | undefined {
   const [ports, sources] = typeof text === "string" ? text.split(" from ") : [];
   if (ports === undefined || sources === undefined) return undefined;
   return { ports: ports.split(", "), sources: sources === "nowhere" ? [] : sources.split(", ") };
+}
+
+/** Whether a setting of a firewall changes from no rule to a rule for the kernel's range of random ports. */
+export function addsDynamicRule({
+  before,
+  after,
+}: Partial<Record<"before" | "after", RecordText | undefined>>): boolean {
+  return before === undefined && typeof after === "string" && after.startsWith("dynamic/");
 }
 
 /** Whether `outer` is known to have all ports and sources of `inner`. */

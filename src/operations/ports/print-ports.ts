@@ -45,11 +45,11 @@ function rangeOf({ firstPort: first, lastPort: last }: PortJson): string {
 /** What the operator has to add before the table can become rules. */
 export function printPortAdvice({ ports }: PortsJson, hasClients: boolean): string {
   const notes = ports
-    .filter(({ firstPort }) => firstPort === null)
+    .filter(({ firstPort, sources, setting }) => firstPort === null && (sources.length > 0 || setting === "resources"))
     .map(({ destination, setting, purpose }) =>
       setting === "resources"
         ? `The task ports of ${destination} are unknown. To list them, write \`resources\` in the cluster file.`
-        : `The port of ${destination} for ${purpose} changes at every start. For a fixed port, set \`${setting}\` in the role's \`environment\`.`,
+        : `The port of ${destination} for ${purpose} changes at every start. For a fixed port, set \`${setting}\` in the role's \`${setting.includes(".") ? "jvm { options }" : "environment"}\`.`,
     );
   if (!hasClients) notes.push("The cluster file declares no clients; see `mesosc explain client`.");
   return [...new Set(notes)].map((note) => `\n${wrapText(escapeControls(note))}\n`).join("");

@@ -6,6 +6,7 @@ import { portFiltered } from "./codes.ts";
 import { membersOn, type Cluster, type Node } from "../../compiler/model/cluster.ts";
 import { addressKind, sourceAddressesOf } from "../../compiler/model/network/connection-sources.ts";
 import { ownPortsOn, restrictedPorts, type OwnPort } from "../../compiler/model/network/connections.ts";
+import { formatPorts } from "../../compiler/model/network/destinations.ts";
 import { isLoopback } from "../../compiler/model/network/loopback.ts";
 import { firstOfEach, groupBy } from "../../support/group-by.ts";
 import { memoize } from "../../support/memoize.ts";
@@ -25,12 +26,11 @@ function hostRequirements(cluster: Cluster, node: Node, isNew: boolean): readonl
   const isRemote = ({ sources }: OwnPort): boolean =>
     sources.some(({ client, members }) => client !== undefined || members.some((member) => member.node !== node));
   // ZooKeeper's clients don't have to be declared, so their port ("sessions") always counts.
-  const ports = ownPortsOn(cluster, node).filter((port) => port.serves === "sessions" || isRemote(port));
+  const ports = ownPortsOn(cluster, node).filter(
+    (port) => port.ports !== undefined && (port.serves === "sessions" || isRemote(port)),
+  );
   if (ports.length === 0 || isLoopback(node.address?.text ?? node.name)) return [];
-  const words = ports.map(({ ports: { first, last }, protocol, serves }) => {
-    const range = first === last ? String(first) : `${first}-${last}`;
-    return `${range}/${protocol}${serves === "peers" ? "!" : ""}`;
-  });
+  const words = ports.map((port) => `${formatPorts(port.ports)}/${port.protocol}${port.serves === "peers" ? "!" : ""}`);
   const scope =
     node.firewall === undefined ? "any host; `mesosc ports` lists who needs each port" : "only the declared sources";
   const remedy = `run \`{detail}\` there as root, which admits ${scope}`;

@@ -34,7 +34,7 @@ ensemble main on zk*
       if (role.kind === "ensemble" && cluster.roles.some(hasInvalidZkUrl)) continue;
       const firewall = role.members.find(({ node }) => node.firewall !== undefined)?.node.firewall;
       for (const { includes, admits, subject, severity, example } of audiencesOf(role, cluster)) {
-        const own = ports.filter(includes);
+        const own = ports.filter((port) => port.ports !== undefined && includes(port));
         if (own.length === 0 || own.some(({ sources }) => sources.some(admits))) continue;
         const numbers = formatList([...new Set(own.map((port) => formatPorts(port.ports)))]);
         yield {

@@ -3,8 +3,9 @@ import { groupBy } from "../../../support/group-by.ts";
 import { advise, assignment, onEach } from "../../diagnostics/advice.ts";
 import { formatList } from "../../diagnostics/wording.ts";
 import { membersOn, type Cluster, type Node, type Role } from "../../model/cluster.ts";
-import { destinationsOf } from "../../model/network/destinations.ts";
 import { firewallLoaderOf } from "../../model/network/firewall-loader.ts";
+import { taskPortsOf } from "../../model/network/offered-ports.ts";
+import { roleTitle } from "../../model/role-title.ts";
 import { spanKey } from "../../model/spans.ts";
 import { firewallScriptPath } from "../../record/firewall-rules.ts";
 import type { Span } from "../../text/source.ts";
@@ -20,7 +21,7 @@ export default declareCheck({
   title: "unsupported use of the firewall",
   why: `The generated rules need nftables on Linux ${oldestKernel} or newer. On an older system, loading them fails, and the rollout stops.
 
-A port that is chosen at run time gets a warning, because no rule can restrict it. This applies to a framework whose \`LIBPROCESS_PORT\` is 0 or \`unset\`, and to the task ports of an agent that reads \`resources\` from a file on its host.
+An agent that reads \`resources\` from a file on its host gets a warning, because its task ports are unknown. They stay open, unless they are among the kernel's random TCP ports. The clients of its tasks may connect to all of those, including the executors' ports.
 
 With a custom init system that doesn't use init scripts, mesosc can't load the rules at boot. A notice shows the command that you have to run then.`,
   complete: true,
@@ -51,7 +52,7 @@ client app at 10.30.0.0/24 { zk = main/app }`,
         help: advise`set ${onEach(nodes, (name) => assignment({ kind: "node", name }, "firewall", "none"))} in the block of these nodes, and write your own rules from \`mesosc ports\``,
       };
     }
-    if (protectedNodes.length > 0) for (const role of cluster.roles) yield* dynamicPorts(role);
+    if (protectedNodes.length > 0) for (const role of cluster.roles) yield* unknownTaskPorts(role);
     for (const group of groupBy(protectedNodes, ({ span }) => spanKey(span)).values()) {
       const nodes = group.map(({ node }) => node);
       yield* unloadedAtBoot(cluster, nodes, group[0].span);
@@ -77,15 +78,13 @@ function* unloadedAtBoot(cluster: Cluster, protectedNodes: readonly Node[], span
   }
 }
 
-function* dynamicPorts(role: Role): Generator<Finding> {
-  for (const { ports, endpoints, key, title, purpose, serves } of destinationsOf(role)) {
-    if (ports !== undefined || !endpoints.some(({ member }) => member?.node.firewall !== undefined)) continue;
-    yield {
-      span: role.span,
-      severity: "warning",
-      message: `the firewall can't restrict the dynamic ports of ${title} (${purpose})`,
-      label: "open to every address",
-      help: serves === "tasks" ? `write \`${key}\` in the cluster file` : `remove \`${key}\`, or set it to a port`,
-    };
-  }
+function* unknownTaskPorts(role: Role): Generator<Finding> {
+  if (!role.members.some((member) => member.node.firewall !== undefined && taskPortsOf(member) === undefined)) return;
+  yield {
+    span: role.span,
+    severity: "warning",
+    message: `the firewall can't restrict the dynamic ports of ${roleTitle(role)} (tasks)`,
+    label: "open to every address",
+    help: "write `resources` in the cluster file",
+  };
 }

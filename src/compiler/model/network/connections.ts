@@ -13,7 +13,6 @@
 // kind of source that connects to it, and `roleConnects` has the rule for each kind.
 import { firstOfEach, groupBy } from "../../../support/group-by.ts";
 import { memoize } from "../../../support/memoize.ts";
-import type { NumberRange } from "../../catalog/types/ranges.ts";
 import type { Client, ClientUse } from "../clients/client.ts";
 import type { Cluster, Node, Role } from "../cluster.ts";
 import { sourcesOf, type ConnectionSource } from "./connection-sources.ts";
@@ -73,6 +72,7 @@ function roleConnects(from: Role, { role: to, serves }: Destination): boolean {
     case "sessions":
     case "monitoring":
     case "local":
+    case "host":
       return false;
   }
 }
@@ -111,14 +111,14 @@ function grants(access: ClientUse["access"], { serves, hasMetrics }: Destination
 /** A port or range of the cluster, and the sources that may connect to it. Nodes with the same port share the object. */
 export interface OwnPort extends Destination {
   readonly role: Role;
-  readonly ports: NumberRange;
   readonly sources: readonly ConnectionSource[];
 }
 
-/** Sorted by port. Omits dynamic ports. */
+/** Sorted by port, with the dynamic ports last. */
 export function ownPortsOn(cluster: Cluster, node: Node): readonly OwnPort[] {
   const ports = (ownPortsByNode(cluster).get(node) ?? []).map(({ port }) => port);
-  return ports.sort((left, right) => left.ports.first - right.ports.first);
+  const positionOf = (port: OwnPort): number => port.ports?.first ?? 65536;
+  return ports.sort((left, right) => positionOf(left) - positionOf(right));
 }
 
 /** The ports that the firewall of at least one node restricts. */
@@ -132,8 +132,9 @@ export const restrictedPorts = memoize((cluster: Cluster): readonly OwnPort[] =>
 
 const ownPorts = memoize((cluster: Cluster): readonly OwnPort[] =>
   [...sourcesByDestination(cluster)].flatMap(([destination, sources]) => {
-    const { role, ports } = destination;
-    return role === undefined || ports === undefined ? [] : { ...destination, role, ports, sources };
+    const { role, ports, protocol } = destination;
+    // Only unknown task ports are dynamic and use UDP. The kernel's range has no UDP port of the cluster's own processes.
+    return role === undefined || (ports === undefined && protocol === "udp") ? [] : { ...destination, role, sources };
   }),
 );
 

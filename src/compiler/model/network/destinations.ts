@@ -11,26 +11,27 @@ import type { NumberRange } from "../../catalog/types/ranges.ts";
 import type { PortFacts } from "../../targets/target.ts";
 import type { Member, Role } from "../cluster.ts";
 import { applies } from "../conditions.ts";
+import { hasRandomRmiPort, opensRandomJmxPort } from "./jmx.ts";
 import { listenAddress, withoutBrackets } from "./listen-addresses.ts";
 import { isLoopback, isWildcard } from "./loopback.ts";
 import { effectiveText } from "../member-settings.ts";
 import { metricsPortsOf } from "./metrics.ts";
 import { taskPortsOf } from "./offered-ports.ts";
-import { portsOf, serverOf, type Port } from "./ports.ts";
+import { portsOf, rmiPortProperty, serverOf, type Port } from "./ports.ts";
 import { roleTitle } from "../role-title.ts";
 
 export type Protocol = "tcp" | "udp";
 
 /** What the members of a destination have in common. */
 interface Listener {
-  /** Undefined if the port is chosen at run time. */
+  /** Undefined if the port is chosen at run time. A firewall then restricts the kernel's whole range of random ports. */
   readonly ports: NumberRange | undefined;
   readonly protocol: Protocol;
   readonly purpose: string;
   /** The setting that determines the port. */
   readonly key: string;
-  /** `local`: it listens only on a loopback address. */
-  readonly serves: NonNullable<PortFacts["serves"]> | "tasks" | "local";
+  /** `local`: it listens only on a loopback address. `host`: it listens on the network, but only its own host connects. */
+  readonly serves: NonNullable<PortFacts["serves"]> | "tasks" | "local" | "host";
   /** Whether Prometheus can scrape it. */
   readonly hasMetrics?: boolean;
 }
@@ -88,7 +89,8 @@ function socketsOf(member: Member): readonly Socket[] {
   return [
     ...portsOf(member).flatMap(fixedSockets),
     ...dynamicListeners(member).map((listener) => ({ listener, endpoint: { member, host: libprocessHost(member) } })),
-    ...taskListeners(member).map((listener) => ({ listener, endpoint })),
+    ...[...taskListeners(member), ...executorListeners(member)].map((listener) => ({ listener, endpoint })),
+    ...jmxListeners(member).map((listener) => ({ listener, endpoint: { member, host: nodeHost(member) } })),
   ];
 }
 
@@ -158,6 +160,24 @@ function taskListeners(member: Member): readonly Listener[] {
   return (taskPortsOf(member) ?? [undefined]).flatMap((ports) =>
     protocols.map((protocol): Listener => ({ ports, protocol, purpose: "tasks", key: "resources", serves: "tasks" })),
   );
+}
+
+/**
+ * An agent starts each executor with `LIBPROCESS_PORT=0`, and relays all messages for it, so no other host connects
+ * (apache/mesos: `executorEnvironment` in src/slave/slave.cpp, and src/exec/exec.cpp).
+ */
+function executorListeners({ role }: Member): readonly Listener[] {
+  if (role.kind !== "agents") return [];
+  return [{ ports: undefined, protocol: "tcp", purpose: "executors", key: "LIBPROCESS_PORT", serves: "host" }];
+}
+
+/** JMX always has a random port for local tools. Remote clients need another one, unless the RMI port is set. */
+function jmxListeners(member: Member): readonly Listener[] {
+  if (!opensRandomJmxPort(member)) return [];
+  const common = { ports: undefined, protocol: "tcp" } as const;
+  if (hasRandomRmiPort(member))
+    return [{ ...common, purpose: "JMX connections", key: rmiPortProperty, serves: "monitoring" }];
+  return [{ ...common, purpose: "local JMX", key: "com.sun.management.jmxremote.local.port", serves: "host" }];
 }
 
 const protocols: readonly Protocol[] = ["tcp", "udp"];

@@ -1,10 +1,13 @@
 // Determines whether a daemon's JVM starts JMX.
 import type { Member } from "../cluster.ts";
 import { defaultVariable, hasJmxProperty, jmxOptionStart } from "../default-variables.ts";
+import { effectiveAssignments, jvmCommandLine } from "../java/jvm-command-line.ts";
 import { mayHide } from "../java/jvm-words.ts";
 import { layoutOf } from "../layout-of.ts";
-import { jvmWords } from "../option-values.ts";
-import { portsOf } from "./ports.ts";
+import { jvmWords, mayHideProperty } from "../option-values.ts";
+import { portsOf, rmiPortProperty } from "./ports.ts";
+
+export const registryPortProperty = "com.sun.management.jmxremote.port";
 
 /**
  * Whether the JVM starts remote JMX or the local connector; also true if a secret among its options could start one. Remote JMX
@@ -18,6 +21,12 @@ export function opensRandomJmxPort(member: Member): boolean {
     isEnabledByScript(member) ||
     jvmWords(member).some((word) => mayHide(word, jmxOptionStart))
   );
+}
+
+/** Whether remote clients, after asking the registry, may have to connect to a random port. A secret can hide either port. */
+export function hasRandomRmiPort(member: Member): boolean {
+  if (!hasJmxPort(member) && !mayHideProperty(member, registryPortProperty)) return false;
+  return !(Number(effectiveAssignments(jvmCommandLine(member)).get(`-D${rmiPortProperty}`)?.value) > 0);
 }
 
 function hasJmxPort(member: Member): boolean {

@@ -26,7 +26,8 @@ import { settingText, timelineOf, type Rollout, type RoleSnapshot, type Timeline
 import { subtractAddresses } from "../../../compiler/catalog/address-ranges.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { addressKind } from "../../../compiler/model/network/connection-sources.ts";
-import { isFirewall, parseRule } from "../../../compiler/record/firewall-rules.ts";
+import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
+import { addsDynamicRule, isFirewall, parseRule } from "../../../compiler/record/firewall-rules.ts";
 import type { NodeRecord } from "../../../compiler/record/record.ts";
 import { tryTo } from "../../../support/try-to.ts";
 import { earlierClient } from "../../clients/deployed-clients.ts";
@@ -210,6 +211,11 @@ function blockedSourceActions(
   // A running host gets its first firewall. With "unknown", it may have had one already.
   if (changes.some(({ kind, node, files }) => kind === "added" && files !== "unknown" && names.has(node)))
     texts.push("first check that `mesosc ports` lists every client: closing the ports cuts off all others");
+  const restricted = changes.filter(({ node, differences }) => names.has(node) && differences.some(addsDynamicRule));
+  if (restricted.length > 0) {
+    const nodes = joinNames(restricted.map(({ node }) => node));
+    texts.push(`first check that no other program on ${nodes} needs a port in net.ipv4.ip_local_port_range`);
+  }
   return texts.map((text) => ({ service, text }));
 }
 

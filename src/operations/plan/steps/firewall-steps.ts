@@ -4,7 +4,7 @@
 // If z4 replaces z3, the ports open on z1 to z4, and after the services' steps they close on z1, z2 and z4. In between, the hosts
 // have temporary rules, which admit both the old and the new connections.
 import { membersOn, type Cluster } from "../../../compiler/model/cluster.ts";
-import { covers, isFirewall, temporaryRules } from "../../../compiler/record/firewall-rules.ts";
+import { addsDynamicRule, covers, isFirewall, temporaryRules } from "../../../compiler/record/firewall-rules.ts";
 import { memoizeText } from "../../../support/memoize.ts";
 import type { BundleChange } from "../changes/bundle-changes.ts";
 import { kindOf } from "./step-kinds.ts";
@@ -51,6 +51,9 @@ export function withFirewallSteps(
     const step: Step = {
       ...nodeLevelStep(action, first.name, [...new Set(own.map(({ node }) => node))]),
       removesFirewall,
+      restrictsDynamicPorts: own.some(
+        ({ kind, differences }) => kind === "changed" && differences.some(addsDynamicRule),
+      ),
       rollout: { ...rollout, until: `its table is ${removesFirewall ? "removed" : "loaded"}` },
     };
     return own.length === 0 ? [] : [step];

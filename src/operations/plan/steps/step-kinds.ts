@@ -144,8 +144,9 @@ function softwareText({ nodes, software = [] }: Step, names: Names): string {
   return `install on ${names(nodes)}, where missing: ${software.join(", ")}`;
 }
 
-function openText({ nodes, removesFirewall }: Step, names: Names): string {
+function openText({ nodes, removesFirewall, restrictsDynamicPorts }: Step, names: Names): string {
   if (removesFirewall === true) return `remove the table from ${names(nodes)}, which opens the ports to all addresses`;
+  if (restrictsDynamicPorts === true) return `open any new ports on ${names(nodes)}, and restrict the dynamic ports`;
   return `open ports on ${names(nodes)} for the new connections`;
 }
 

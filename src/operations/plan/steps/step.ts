@@ -42,6 +42,8 @@ export interface Step {
   readonly isWhole: boolean;
   /** The step opens ports by turning the firewall off on all its nodes. */
   readonly removesFirewall?: boolean;
+  /** The step that opens ports also loads a new rule for dynamic ports into an existing table. */
+  readonly restrictsDynamicPorts?: boolean;
   /** The versions to install on the nodes first. */
   readonly installs: readonly Version[];
   /** What `install = true` installs in this step, where it is missing. Empty if an earlier step has provided `installs`. */

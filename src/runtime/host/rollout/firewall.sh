@@ -22,15 +22,24 @@ list_connections() {
     [ ! -e "$name" ] || name=${name%.owner}
     if [[ $name != *-firewall || $same == *" ${name##*/} "* ]]; then continue; fi
     established_connections || echo "connected unknown"
+    dynamic_ports || echo "dynamic-ports unknown"
     return
   done
 }
 
+# Prints the kernel's range of random ports, and then any reserved ports: `dynamic-ports 32768 60999 40000,50000-50010`.
+dynamic_ports() {
+  local range reserved
+  range=$(cat /proc/sys/net/ipv4/ip_local_port_range) && reserved=$(cat /proc/sys/net/ipv4/ip_local_reserved_ports) &&
+    echo "dynamic-ports $range $reserved"
+} 2>/dev/null
+
 # Prints each address as hexadecimal digits in network order. In /proc, each group of four bytes is in the host's order.
 # If 192.0.2.9 is connected to port 2181 of this host, 192.0.2.1, the lines are `connects-from C0000201` (an own address) and
 # `connected 0885 C0000209` (the port and the client). The state 0A means listening, and 01 established.
+# The network of a bridge for containers (table.hbs) is printed with its mask: `bridge docker0 AC110000 FFFF0000`.
 established_connections() {
-  local order tables=(/proc/self/net/tcp)
+  local order tables=(/proc/self/net/route /proc/self/net/tcp)
   [ ! -e /proc/self/net/tcp6 ] || tables+=(/proc/self/net/tcp6)
   order=$(printf '\0\1' | od -An -tx2) || return
   awk -v order="$order" '
@@ -39,16 +48,22 @@ established_connections() {
       sub(/^00000000000000000000FFFF/, "", result)
       return result
     }
-    { split($2, near, ":"); split($3, far, ":") }
-    $4 == "0A" { listening[near[2]] }
-    $4 == "01" { own[decoded(near[1])]; established[near[2] " " decoded(far[1])] }
+    FILENAME ~ /route$/ {
+      if ($1 ~ /^(docker0|mesos-bridge|mesos-cni0)$/ && $3 == "00000000") print "bridge", $1, decoded($2), decoded($8)
+      next
+    }
+    { rows++; split($2, near, ":"); split($3, far, ":") }
+    $4 == "0A" { listening[near[2] " " (near[1] ~ /^0+$/ ? "any" : decoded(near[1]))] }
+    $4 == "01" { own[decoded(near[1])]; established[near[2] " " decoded(far[1]) " " decoded(near[1])] }
     END {
       for (each in own) print "connects-from", each
       for (each in established) {
         split(each, words, " ")
-        if ((words[1] in listening) && !(words[2] in own)) print "connected", each
+        is_incoming = (words[1] " any") in listening || (words[1] " " words[3]) in listening
+        if (is_incoming && !(words[2] in own)) connected[words[1] " " words[2]]
       }
-      exit NR == 0
+      for (each in connected) print "connected", each
+      exit rows == 0
     }' "${tables[@]}"
 }
 

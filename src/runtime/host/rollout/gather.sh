@@ -62,6 +62,8 @@ with_deployed_variables() {
 #   connected PORT ADDRESS          before a firewall changes: another host is connected to this port (firewall.sh)
 #   connected unknown               those connections can't be listed
 #   connects-from ADDRESS           an address of this host in its connections
+#   dynamic-ports FIRST LAST [RESERVED]   with those lines: the kernel's range of random ports, or `unknown`
+#   bridge NAME NETWORK MASK        with those lines: the network of this host's containers
 #   ended SERVICE [QUORUM]          a rollout has removed it; see last_quorum in commands.sh
 #   restore SERVICE BACKUP EPOCH PHASE   its last restore (restore.sh)
 #   held SERVICE                    a restore blocks its start

@@ -1,4 +1,7 @@
 // The playbook's scripts load compiled tables with the real nft, in private network namespaces.
+import { execFileSync } from "node:child_process";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { mesosc } from "../../../helpers/cli.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
@@ -16,6 +19,18 @@ client app at 10.0.0.8/29, 10.0.0.9, "fd00::9" { uses = [main, masters, tasks]  
 node n at 10.0.0.1
 ensemble main on n { clientPort = 2182  init = sysv }
 client app at 10.0.0.20 { zk = main/app }`,
+  "c.mesos": `cluster c { os = debian12  firewall = nftables }
+node n at 10.0.0.1
+ensemble main on n { clientPort = 40181  environment { JMXPORT = 9010 } }
+client app at 10.0.0.9 { zk = main/app }
+client prometheus at 10.0.0.20, "fd00::20"`,
+  "d.mesos": `cluster d { os = debian12  firewall = nftables }
+node n at 10.0.0.1
+node m at 10.0.0.2
+ensemble main on n
+masters on m
+agents on n
+client app at 10.0.0.9 { uses = [masters, tasks] }`,
 };
 
 /**
@@ -36,6 +51,28 @@ while not select.select([], [client], [], 0.05)[1] and dropped() == before:
 print("passed" if dropped() == before else "dropped")
 `;
 
+/** Connects from two ports to the peer, loads the table, and prints what the peer sends afterward. */
+const earlier = `import os, socket, subprocess, sys
+peer = subprocess.Popen(["nsenter", "--net=/proc/" + sys.argv[1] + "/ns/net", "python3", "-c", """import socket
+server = socket.create_server(("", 80)); print(flush=True)
+held = [server.accept()[0] for _ in range(2)]; input()
+for each in held: each.send(b"received")
+"""], stdin=subprocess.PIPE, stdout=subprocess.PIPE)
+peer.stdout.readline()
+held = [socket.create_connection(("10.0.0.20", 80), 20, ("10.0.0.1", port)) for port in (45000, 31005)]
+os.system("/etc/mesosc/a-firewall.sh load")
+peer.communicate(b"\\n")
+print(*(each.recv(99).decode() for each in held))
+`;
+
+/** The temporary rules of a rollout that takes the port 40000 and the dynamic ports of 10.0.0.9 away. */
+const temporary = `import sys
+sys.path.insert(0, "${join(import.meta.dirname, "../../../../src/runtime/executor")}")
+from mesosc_rollout.inputs.firewall_rules import parse_rules, temporary_file
+rules = {"old port": "40000/tcp from 10.0.0.20", "old JMX": "dynamic/tcp from 10.0.0.9, fd00::9"}
+print(temporary_file("b-firewall", parse_rules(rules)))
+`;
+
 const prelude = String.raw`
 export holder=me
 mkdir -p /var/lib/mesosc; echo me >/var/lib/mesosc/rollout
@@ -50,14 +87,17 @@ try() { peer python3 /given/connect.py $$ $1 0 $([[ $1 = *:* ]] && echo fd00::1 
 run() { name=$1; shift; bash /given/$name/n/.services/bundle@$name-firewall.sh "$@"; }
 state() { eval "bash /node.sh gather $(grep -o 'bundle@.*' /given/a/n/.services/gather)" | grep '^bundle ' | cut -d' ' -f3; }
 open() { echo "table inet mesosc-a { chain allowed { $1; }; }" | run a open_ports bundle@a-firewall 'a 1'; }
+tune() { echo "$2" >/proc/sys/net/ipv4/ip_local_$1; }
+bridge() { ip link add $1 type bridge; ip link set $1 up; ip address flush dev here; ip link set here master $1; }
 run a deliver 'a 1'
 `;
 
 describe.skipIf(lacks("namespaces", "iproute2", "nft", "python3"))("a firewall", () => {
-  const folder = temporaryFolder({ ...clusters, "connect.py": connect }, afterAll);
+  const folder = temporaryFolder({ ...clusters, "connect.py": connect, "earlier.py": earlier }, afterAll);
 
   beforeAll(async () => {
-    for (const name of ["a", "b"]) {
+    writeFileSync(join(folder, "temporary.nft"), execFileSync("python3", ["-Bc", temporary]));
+    for (const name of ["a", "b", "c", "d"]) {
       const outcome = await mesosc(["compile", `${name}.mesos`, "--format", "ansible", "--output", name], { folder });
       if (outcome.exitCode !== 0) throw new Error(JSON.stringify(outcome));
     }
@@ -71,6 +111,66 @@ describe.skipIf(lacks("namespaces", "iproute2", "nft", "python3"))("a firewall",
       `try 10.0.0.20 22; try 10.0.0.20 80
 python3 /given/connect.py $$ 127.0.0.1 0 127.0.0.1 2181; python3 /given/connect.py $$ 10.0.0.1 31005 10.0.0.20 80`,
       "passed passed passed passed",
+    ],
+    [
+      "closes the dynamic ports of an agent to all other hosts",
+      `for port in 32767 32768 60999 61000; do try 10.0.0.9 $port; done; try fd00::9 40000
+python3 /given/connect.py $$ 10.0.0.1 0 10.0.0.1 40000; python3 /given/connect.py $$ 10.0.0.1 40000 10.0.0.20 80`,
+      "passed dropped dropped passed dropped passed passed",
+    ],
+    [
+      "follows the host's range of dynamic ports, in which a fixed port keeps its sources",
+      `tune port_range '1024 65535'; state; /etc/mesosc/a-firewall.sh load; state
+for port in 1024 65535 5051 2181 31000; do try 10.0.0.9 $port; done; try 10.0.0.20 31000`,
+      "drifted same dropped dropped dropped passed passed dropped",
+    ],
+    [
+      "leaves reserved ports and randomly published ports to other programs",
+      `tune reserved_ports 80,32768,40000-40010,40012,60999-62000; state; /etc/mesosc/a-firewall.sh load
+for port in 32768 32769 40010 40011 40012 60998 60999; do try 10.0.0.20 $port; done
+nft 'table ip nat { chain pre { type nat hook prerouting priority -100; tcp dport 50000 redirect to 80; }; }'; try 10.0.0.20 50000`,
+      "drifted passed dropped passed dropped passed dropped passed passed",
+    ],
+    [
+      "keeps the connections that the host opened before the first table",
+      "tune port_range '1024 65535'; nft flush ruleset; python3 /given/earlier.py $COPROC_PID",
+      "received received",
+    ],
+    [
+      "admits only monitoring to the random port of JMX",
+      `run a remove_bundle bundle@a-firewall; run c deliver 'c 1'
+try 10.0.0.20 45000; try fd00::20 45000; try 10.0.0.9 45000; try 10.0.0.9 40181; try 10.0.0.20 40181`,
+      "passed passed dropped passed dropped",
+    ],
+    [
+      "has temporary rules for dynamic ports, also if its own table has none",
+      `run a remove_bundle bundle@a-firewall; run b open_ports bundle@b-firewall 'b 1' </given/temporary.nft
+try 10.0.0.9 45000; try fd00::9 45000; try 10.0.0.20 45000; try 10.0.0.20 40000; try 10.0.0.9 40000
+run b close_ports bundle@b-firewall; try 10.0.0.20 45000`,
+      "passed passed dropped passed dropped passed",
+    ],
+    ...[
+      ["docker0", "passed passed dropped dropped"],
+      ["mesos-cni0", "passed passed passed dropped"],
+      ["br0", "dropped dropped dropped dropped"],
+    ].map(([name = "", output = ""]) => [
+      `decides what a container in ${name} reaches on its agent`,
+      `run a remove_bundle bundle@a-firewall; run d deliver 'd 1'
+bridge ${name}; ip address add 172.17.0.1/16 dev ${name}; ip link add uplink type bridge; ip link set uplink up
+ip address add 10.0.0.1/32 dev uplink; peer ip address flush dev there; peer ip address add 172.17.0.2/16 dev there
+peer ip route add default via 172.17.0.1; for port in 31000 2181 5051 40000; do try 172.17.0.2 $port; done`,
+      output,
+    ]),
+    [
+      "doesn't mistake the hosts behind a bridged uplink for containers",
+      "bridge docker0; ip address add 10.0.0.1/24 dev docker0; try 10.0.0.20 31000; try 10.0.0.9 31000",
+      "dropped passed",
+    ],
+    [
+      "reports the dynamic ports and the containers' networks before it changes",
+      `bridge docker0; ip address add 172.17.0.1/16 dev docker0; tune reserved_ports 9100,40000-40010
+eval "bash /node.sh gather $(grep -o 'bundle@.*' /given/a/n/.services/gather)" | grep -E '^(bridge|dynamic-ports) ' | xargs`,
+      "bridge docker0 AC110000 FFFF0000 dynamic-ports 32768 60999 9100,40000-40010",
     ],
     [
       "precedes destination NAT",

@@ -10,7 +10,7 @@ import { analysisOf } from "../../../helpers/analyze.ts";
 
 test.each([
   ["10.1.0.0/24", ["10.1.0.0/24"]],
-  ["10.1.0.0/30", ["{ 10.1.0.1, 10.1.0.5 }", "10.1.0.0-10.1.0.3"]],
+  ["10.1.0.0/30", ["10.1.0.1, 10.1.0.5", "10.1.0.0-10.1.0.3"]],
 ])("lists scattered agents unless the client at %s has all their addresses", (network, sources) => {
   const cluster = analysisOf(`cluster c { os = debian12  firewall = nftables }
     node a1 at 10.1.0.1
@@ -22,7 +22,24 @@ test.each([
     client neighbors at ${network} { uses = [masters, tasks] }`).checked as CheckedCluster;
   const [agent] = generate(cluster).nodes();
   const table = String(agent?.files.find(({ path }) => path.endsWith(".nft"))?.content);
-  expect(table.match(/(?<=tcp dport 31000-32000 ip saddr ).*(?= accept)/g)).toEqual(sources);
+  const entriesOf = (set: string): string | undefined =>
+    new RegExp(`set ${set} {[^{]*{([^}]*),`).exec(table)?.[1]?.trim().replaceAll(/\s+/g, " ");
+  expect(table.match(/(?<=tcp dport 31000-32000 ip saddr @)\w+/g)?.map(entriesOf)).toEqual(sources);
+});
+
+test("each source has one set, with a short name of its own", () => {
+  const cluster = analysisOf(`cluster c { os = debian12  firewall = nftables }
+    node z at 10.0.0.1
+    ensemble main on z
+    masters on z
+    client application-servers-east at 10.1.0.0/24, 10.1.0.7, "fd00::1" { uses = [main, masters] }
+    client application-servers-west at 10.2.0.0/24, 10.2.1.0/24 { uses = [main, masters] }`).checked as CheckedCluster;
+  const [node] = generate(cluster).nodes();
+  const table = String(node?.files.find(({ path }) => path.endsWith(".nft"))?.content);
+  expect(table.match(/(?<=^ +set )\w+|\S+(?=,$)/gm)?.join(" ")).toBe(
+    "masters_ipv4 10.0.0.1 client_application_se_ipv4 10.1.0.0/24 client_application_se_ipv6 fd00::1 " +
+      "client_application_se_ipv4_2 10.2.0.0/24 10.2.1.0/24",
+  );
 });
 
 /** The boot files, the script and the diagnostics of a firewall, on a copy of Debian 12 with a custom init system. */

@@ -54,7 +54,22 @@ client prometheus at 10.9.1.5`;
     "5051/tcp masters marathon ops",
     "31000-32000/tcp agents marathon lb",
     "31000-32000/udp agents marathon lb",
+    "dynamic/tcp",
   ]);
+});
+
+const rmiPort = (port: number): string => `jvm { options = ["-Dcom.sun.management.jmxremote.rmi.port=${port}"] }`;
+
+test.each([
+  ["", "", []],
+  ["", "framework marathon on m1 { environment { LIBPROCESS_PORT = 0 } }", ["dynamic/tcp masters"]],
+  ["", 'agents on m1 { resources = "file:///etc/resources" }', ["dynamic/tcp agents", "dynamic/tcp"]],
+  ["environment { JMXLOCALONLY = false }", "", ["dynamic/tcp"]],
+  [`environment { JMXPORT = 9010 }  ${rmiPort(9010)}`, "", ["dynamic/tcp"]],
+  [`environment { JMXPORT = 9010 }  ${rmiPort(0)}`, "", ["dynamic/tcp prometheus"]],
+])("the dynamic ports with %j and %j", (settings, role, expected) => {
+  const text = `${head}ensemble main on m* { ${settings} }\nmasters on m*\n${role}\nclient prometheus at 10.9.1.5`;
+  expect(portsOn(text, "m1").filter((port) => port.startsWith("dynamic"))).toEqual(expected);
 });
 
 test("the optional ports of ZooKeeper", () => {
@@ -76,6 +91,7 @@ client prometheus at 10.9.1.5`;
     "7000/tcp prometheus",
     "8081/tcp ops",
     "9010/tcp prometheus",
+    "dynamic/tcp prometheus",
   ]);
   expect(portsOn(text.replace("8081", "8081  admin.serverAddress = 127.0.0.1"), "m1")).toContain("8081/tcp");
 });

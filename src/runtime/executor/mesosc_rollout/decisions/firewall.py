@@ -18,8 +18,9 @@ The first column also loads temporary rules, which admit all four servers to por
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator, Sequence
+from collections.abc import Container, Iterator, Mapping, Sequence
 from dataclasses import replace
+from ipaddress import ip_address
 
 from ..base.errors import RolloutError
 from ..base.wording import listed
@@ -27,13 +28,16 @@ from ..cluster.cluster import Cluster
 from ..facts.facts import DeployedBundle
 from ..facts.findings import Finding
 from ..inputs.firewall_rules import (
+    AGENT_PORT,
+    LIBPROCESS_PORT,
     SSH_PORT,
     SUFFIX,
     Rule,
+    dynamic_rules,
     from_addresses,
-    is_dropped,
     may_admit,
     parse_rules,
+    rules_of_port,
     temporary_file,
     union,
 )
@@ -90,6 +94,10 @@ class FirewallPlanner:
         unowned = [] if self.deployed else [host for host in restarting if leaving or self._may_be_serving(host)]
         self.in_use = {*(host for host, _ in ownership.own), *unowned, *(step.source for step in steps)}
         """The hosts that may have connections during the steps."""
+        frameworks = {group.name for group in self.plan.groups if group.framework_name}
+        self.restarting_frameworks = {
+            host for step in steps if step.group in frameworks and step.kind.restarts_in_place for host in step.hosts
+        }
 
     def cut_connections(self, changes: Sequence[BundleChange]) -> Iterator[tuple[str, Finding]]:
         """Reports the connected clients that a host's new rules don't admit.
@@ -101,18 +109,63 @@ class FirewallPlanner:
         expected.update(self.plan.address(host) for host in self.plan.nodes if self.cluster.is_down(host))
         expected.update(*(self.facts[host].source_addresses for host in self.leaving if host in self.facts))
         changing = {(each.host, each.bundle) for each in changes}
-        for (host, bundle), rules in self.planned.items():
-            connections = self.facts[host].connections if (host, bundle) in changing else ()
-            if connections is None:
-                problem = "its connections can't be listed, so the firewall may cut off a client"
-                yield host, _finding("unknown", problem, "check that awk and od work, and that /proc is mounted")
-            cut: dict[str, list[str]] = {}
-            for port, source in connections or ():
-                if is_dropped(rules, port, source) and source not in expected and not self.cluster.is_down(source):
-                    cut.setdefault(source, []).append(str(port))
-            for source, ports in cut.items():
-                problem = f"the firewall would cut off {source}, which is connected to port {listed(ports)}"
-                yield host, _finding(source, problem, "declare that address in a `client`, or disconnect it")
+        for host, bundle in self.planned:
+            if (host, bundle) in changing:
+                yield from ((host, finding) for finding in self._findings(host, bundle, expected))
+
+    def _findings(self, host: str, bundle: str, expected: Container[str]) -> Iterator[Finding]:
+        facts, rules = self.facts[host], self.planned[host, bundle]
+        if facts.connections is None:
+            problem = "its connections can't be listed, so the firewall may cut off a client"
+            yield _finding("unknown", problem, "check that awk and od work, and that /proc is mounted")
+        elif facts.dynamic_ports is None and dynamic_rules(rules):
+            problem = "its range of dynamic ports can't be read, so the firewall may cut off a client"
+            yield _finding("unknown", problem, "check that /proc/sys/net/ipv4/ip_local_port_range is readable")
+        cut: dict[tuple[str, bool], list[str]] = {}
+        for port, source in facts.connections or ():
+            if port == SSH_PORT or source in expected or self.cluster.is_down(source):
+                continue
+            own = rules_of_port(rules, port)
+            is_cut = not self._admits(host, own, source) if own else self._drops_dynamic(host, bundle, port, source)
+            if is_cut:
+                cut.setdefault((source, not own), []).append(str(port))
+        for (source, is_dynamic), ports in cut.items():
+            problem = f"the firewall would cut off {source}, which is connected to port {listed(ports)}"
+            if is_dynamic:
+                remedy = (
+                    "if another program listens there, add the port to the sysctl net.ipv4.ip_local_reserved_ports, "
+                    "or move the program out of net.ipv4.ip_local_port_range"
+                )
+                yield _finding(source, f"{problem} among the host's dynamic ports", remedy)
+            else:
+                yield _finding(source, problem, "declare that address in a `client`, or disconnect it")
+
+    def _admits(self, host: str, rules: Mapping[str, Rule], source: str) -> bool:
+        """Whether targets/runtime/host/firewall/table.hbs admits the source to the fixed port that has these rules."""
+        if may_admit(rules, source):
+            return True
+        address = self.plan.address(host)
+        own = {ip_address(address)} if from_addresses([address]).sources else set()
+        is_agent = any(group.is_agents and host in group.members for group in self.plan.groups)
+        for bridge, network in self.facts[host].bridges if is_agent else ():
+            # A container counts as its agent, unless the bridge is the host's uplink.
+            if ip_address(source) in network and not any(each in network for each in own):
+                is_executor = bridge != "docker0" and any(name.endswith(AGENT_PORT) for name in rules)
+                return is_executor or (bool(own) and may_admit(rules, address))
+        return False
+
+    def _drops_dynamic(self, host: str, bundle: str, port: int, source: str) -> bool:
+        """Whether the rules for dynamic ports cut off a connection to a port that has no planned rule of its own."""
+        planned, deployed = self.planned[host, bundle], self.deployed.get((host, bundle))
+        rules = dynamic_rules(planned)
+        if not rules or port not in (self.facts[host].dynamic_ports or ()) or may_admit(rules, source):
+            return False
+        # A service is about to leave this port.
+        if deployed is not None:
+            return not rules_of_port(deployed, port)
+        # Without a firewall, the masters and agents connect to a random port of a framework. Its restart gives it a fixed one.
+        mesos = {name: rule for name, rule in planned.items() if name.endswith(LIBPROCESS_PORT)}
+        return not (host in self.restarting_frameworks and may_admit(mesos, source))
 
     def _may_be_serving(self, host: str) -> bool:
         connections = self.facts[host].connections if host in self.facts else None

@@ -9,8 +9,9 @@ import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import lru_cache
-from ipaddress import ip_address
+from ipaddress import IPv4Network, ip_address
 
+from ..inputs.firewall_rules import DynamicPorts
 from ..inputs.history_entry import HistoryEntry
 from ..inputs.records import NewerFormatError, Record
 from .drift import FileDrift
@@ -200,6 +201,10 @@ class Facts:
     """The local port and the source address of each connection from another host. None if the connections can't be listed."""
     source_addresses: frozenset[str] = frozenset()
     """The addresses that this host connects from."""
+    dynamic_ports: DynamicPorts | None = field(default_factory=DynamicPorts)
+    """None if the range can't be read."""
+    bridges: tuple[tuple[str, IPv4Network], ...] = ()
+    """The name and the network of each bridge for containers."""
 
     # Added after parsing, by further commands in run/host.py or by comparing the hosts.
 
@@ -277,6 +282,11 @@ def parse_facts(host: str, lines: Sequence[str], time: float) -> Facts:
         backups=tuple(parse_backups(host, output.lines)),
         connections=_connections(output),
         source_addresses=frozenset(map(_address_from_hex, output.values("connects-from"))),
+        dynamic_ports=_dynamic_ports(output),
+        bridges=tuple(
+            (name, IPv4Network((_address_from_hex(network), _address_from_hex(mask))))
+            for name, network, mask in output.rows("bridge")
+        ),
     )
 
 
@@ -375,6 +385,16 @@ def _connections(output: _Output) -> tuple[tuple[int, str], ...] | None:
     if ["unknown"] in rows:
         return None
     return tuple(sorted((int(port, 16), _address_from_hex(source)) for port, source in rows))
+
+
+def _dynamic_ports(output: _Output) -> DynamicPorts | None:
+    rows = output.rows("dynamic-ports")
+    if not rows:
+        return DynamicPorts()
+    if len(rows[0]) < 2:
+        return None
+    first, last, *reserved = rows[0]
+    return DynamicPorts(f"{first}-{last}", tuple(reserved[0].split(",")) if reserved else ())
 
 
 def _address_from_hex(digits: str) -> str:

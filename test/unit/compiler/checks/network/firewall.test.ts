@@ -1,7 +1,7 @@
 // The checks of `firewall = nftables`.
 import { expect, test } from "vitest";
 import { diagnosticsOf } from "../../../../helpers/analyze.ts";
-import { afterFix, testMessages } from "../../../../helpers/findings.ts";
+import { testMessages } from "../../../../helpers/findings.ts";
 
 const ensemble = "cluster c { firewall = nftables }\nnode m[1..3] at 10.0.0.[1..3]\nensemble main on m*";
 const masters = `${ensemble}\nmasters on m*`;
@@ -57,6 +57,7 @@ testMessages("firewall-source", {
 });
 
 testMessages("firewall-unsupported", {
+  "a random libprocess port": [`${masters}\nframework marathon on m1 { environment { LIBPROCESS_PORT = 0 } }`, 0],
   "unknown task ports": [
     `${masters}\nagents on m1 { resources = "file:///etc/resources" }`,
     "the firewall can't restrict the dynamic ports of agents (tasks)",
@@ -67,42 +68,23 @@ test.each(["at 10.0.0.300", "at 10.30.0.1 { zk = mian/kafka }"])("`client kafka 
   expect(diagnosticsOf(`${ensemble}\nclient kafka ${rest}`)).toHaveLength(1);
 });
 
-const randomPort = "the firewall doesn't cover the random JMX port of ensemble main";
 const rmiPort = (port: number): string => `jvm { options = ["-Dcom.sun.management.jmxremote.rmi.port=${port}"] }`;
 
+const unrestricted = ensemble.replace("nftables", "none");
+
 testMessages("firewall-jmx", {
-  "Debian's package is local only": [ensemble + solr, 0],
-  ...Object.fromEntries(
-    ["tarball", "bigtop", "container"].flatMap((packaging) => [
-      [`${packaging} is local only`, [`${ensemble} { packaging = ${packaging} }${solr}`, 0]],
-      [
-        `${packaging} is open without the variable`,
-        [`${ensemble} { packaging = ${packaging}  environment { JMXLOCALONLY = unset } }${solr}`, randomPort],
-      ],
-    ]),
-  ),
   "a JMX port leaves the connections on a random one": [
-    `${ensemble} { environment { JMXPORT = 9010 } }${solr}`,
-    randomPort,
+    `${unrestricted} { environment { JMXPORT = 9010 } }`,
+    "JMX of ensemble main accepts remote connections on a random port in addition to 9010",
   ],
-  "both ports are set": [`${ensemble} { environment { JMXPORT = 9010 }  ${rmiPort(9011)} }${solr}`, 0],
-  "JMX is off": [`${ensemble} { packaging = tarball  environment { JMXDISABLE = true } }${solr}`, 0],
+  "both ports are set": [`${unrestricted} { environment { JMXPORT = 9010 }  ${rmiPort(9011)} }`, 0],
+  "the firewall covers the random port": [`${ensemble} { environment { JMXPORT = 9010 } }${solr}`, 0],
+  "the firewall covers the local connector": [`${ensemble} { environment { JMXLOCALONLY = false } }${solr}`, 0],
 });
 
 testMessages("port-clash", {
   "JMX can use one port for both": [`${ensemble} { environment { JMXPORT = 9010 }  ${rmiPort(9010)} }${solr}`, 0],
 });
-
-test.each(["environment { JMXLOCALONLY = false }", 'environment { JMXLOCALONLY = "false" }'])(
-  "the fix restricts JMX to the host: %s",
-  (settings) => {
-    const fixed = afterFix("firewall-jmx", `${ensemble} { packaging = tarball  ${settings} }${solr}`);
-    const remaining = diagnosticsOf(fixed).filter(
-      ({ code }) => code.severity === "error" || code.code === "firewall-jmx",
-    );
-    expect(remaining.map(({ code }) => code.code)).toEqual([]);
-  },
-);
 
 test.each([
   ["", "syntax-error"],

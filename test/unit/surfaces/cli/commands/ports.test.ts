@@ -22,7 +22,9 @@ test("the text shows a dynamic port, with advice", async () => {
   const { results, messages } = await ports();
   expect(results).toMatch(/dynamic\/tcp +messages from Mesos +from masters, agents\n/);
   expect(results).toContain("31000-32000/tcp,udp");
+  expect(results).toMatch(/dynamic\/tcp +executors +no declared source\n/);
   expect(messages).toContain("LIBPROCESS_PORT");
+  expect(messages).not.toContain("executors");
 });
 
 test("the JSON matches its schema, and has CIDR notation", async () => {
