@@ -67,6 +67,9 @@ export function placeOfMembers(checkedDaemon: CheckedDaemon): Span {
 
 /** The same text within the user's value, or else all of that value. */
 export function narrowTo(value: Span, part: string): Span {
-  const at = part === "" ? -1 : spanText(value).indexOf(part);
+  // The value is then in another file, and the ZooKeeper path /meso is no part of `file:///etc/mesos/zk`.
+  const isElsewhere =
+    part.startsWith("/") && spanText(value).startsWith("file:///") && spanText(value) !== `file://${part}`;
+  const at = part === "" || isElsewhere ? -1 : spanText(value).indexOf(part);
   return at < 0 ? value : { ...value, start: value.start + at, end: value.start + at + part.length };
 }

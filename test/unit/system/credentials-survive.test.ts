@@ -124,3 +124,16 @@ test.each([
     expect(results).not.toMatch(/plugh|xy/);
   }
 });
+
+test("in existing files, a wrong path isn't located in the name of the file that has the URL", async () => {
+  const folder = temporaryFolder({
+    "m1/etc/mesos/zk": "zk://u:plugh@z1:2181/mesos\n",
+    "m1/etc/mesos-master/quorum": "1\n",
+    "a1/etc/mesos/zk": "zk://u:plugh@z1:2181/meso\n",
+    "a1/etc/default/mesos-slave": "MASTER=file:///etc/mesos/zk\n",
+    "a1/etc/mesos-slave/work_dir": "/var/lib/mesos\n",
+  });
+  const { results } = await mesosc(["check", folder]);
+  expect(results).toContain(` ${"^".repeat("file:///etc/mesos/zk".length)} should be /mesos`);
+  expect(results).not.toContain("plugh");
+});
