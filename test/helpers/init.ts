@@ -1,5 +1,5 @@
 // The init systems and platforms that mesosc supports, and a small service to try on them.
-import { listOf } from "../../src/compiler/catalog/condition.ts";
+import { listOf, type Condition } from "../../src/compiler/catalog/condition.ts";
 import { linkedBuiltinTargets } from "../../src/compiler/workspace/workspace.ts";
 import type { DaemonTarget, FileFacts, InitTarget, Platform } from "../../src/compiler/targets/target.ts";
 import type { Service } from "../../src/compiler/generate/tree.ts";
@@ -82,11 +82,11 @@ export function platformsWith(init: string): readonly string[] {
 
 /** Sets the options that have no safe default, unless `block` does. Skips those that only another setting requires. */
 export function requiredSettings({ options }: DaemonTarget, block = ""): string {
+  const holdsByDefault = ({ option, is }: Condition): boolean =>
+    option === undefined || (is !== undefined && String(options.get(option)?.default?.[0]?.value) === is);
   return [...options.values()]
     .flatMap(({ name, unsafeDefault }) =>
-      unsafeDefault === undefined ||
-      listOf(unsafeDefault.when).some(({ option }) => option !== undefined) ||
-      block.includes(`${name} =`)
+      unsafeDefault === undefined || !listOf(unsafeDefault.when).every(holdsByDefault) || block.includes(`${name} =`)
         ? []
         : [`${name} = ${unsafeDefault.keep}`],
     )

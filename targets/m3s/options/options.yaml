@@ -187,6 +187,15 @@ options:
     type: string
     environment: DS_MYSQL_PASSWORD
     sensitive: true
+    unsafeDefault:
+      when: { option: DS_MYSQL, is: "true" }
+      why: M3s would use the published password "password" for the database that stores all of Kubernetes' state
+      help: >-
+        set `DS_MYSQL_PASSWORD = secret("env:DS_MYSQL_PASSWORD")` for a new cluster, or `DS_MYSQL_PASSWORD = unset` to keep a
+        running one's password until you have changed it in MySQL
+      keep: unset
+      sources:
+        - "m3scluster/m3s@v0.6.0: init.go"
 
   - name: DS_MYSQL_SSL
     summary: Connect to MySQL over TLS
@@ -564,6 +573,14 @@ options:
     type: string
     environment: K3S_TOKEN
     sensitive: true
+    unsafeDefault:
+      why: M3s would use the published token 123456789, with which anyone can join the Kubernetes cluster as a server
+      help: >-
+        set `K3S_TOKEN = secret("env:K3S_TOKEN")` for a new cluster, or `K3S_TOKEN = unset` to keep a running one's token until you
+        have rotated it
+      keep: unset
+      sources:
+        - "m3scluster/m3s@v0.6.0: init.go"
 
   - name: KUBECONFIG
     summary: Configuration file for access to Kubernetes
@@ -737,6 +754,17 @@ options:
       - form: value
     default:
       - { value: true }
+    unsafeDefault:
+      when: [{ option: MESOS_SSL, is: "true" }, { option: MESOS_PASSWORD }]
+      why: it would send its password to any host that poses as a master, without verifying the certificate
+      help: set `SKIP_SSL = false` if its host trusts the masters' CA, or `SKIP_SSL = true` to accept every certificate
+      keep: "true"
+      sources:
+        - "m3scluster/m3s@v0.6.0: scheduler/scheduler.go (Subscribe)"
+    notes:
+      - text: M3s verifies the masters' certificate only when it subscribes. Its other calls to them skip the verification.
+        sources:
+          - "m3scluster/m3s@v0.6.0: mesos/mesos.go"
 
   - name: SSL_CRT_BASE64
     summary: Certificate of the API, in base64

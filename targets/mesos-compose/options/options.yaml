@@ -304,6 +304,13 @@ options:
       - form: value
     default:
       - { value: true }
+    unsafeDefault:
+      when: [{ option: MESOS_SSL, is: "true" }, { option: MESOS_PASSWORD }]
+      why: it would send its password to any host that poses as a master, without verifying the certificate
+      help: set `SKIP_SSL = false` if its host trusts the masters' CA, or `SKIP_SSL = true` to accept every certificate
+      keep: "true"
+      sources:
+        - "AVENTER-UG/mesos-compose: scheduler/scheduler.go (Subscribe)"
 
   - name: SSL_CRT_BASE64
     summary: Certificate of the API, in base64

@@ -182,7 +182,10 @@ const configure: Readonly<Record<Kind, Configure>> = {
     Object.assign(role.settings, { port: `${8053 + index}`, httpPort: `${8123 + index}`, resolvers: "[10.0.9.53]" });
   },
   "mesos-compose": (role, index) => configureHttpFramework(role, 10_000 + index),
-  m3s: (role, index) => configureHttpFramework(role, 10_100 + index),
+  m3s: (role, index) => {
+    configureHttpFramework(role, 10_100 + index);
+    Object.assign(role.settings, { K3S_TOKEN: "unset", DS_MYSQL_PASSWORD: "unset" });
+  },
 };
 
 /** These frameworks don't use ZooKeeper. */

@@ -29,7 +29,7 @@ const statements: Readonly<Record<string, string>> = {
   "zookeeper custom": "user = zookeeper",
   chronos: 'zk_path = "/chronos"',
   "mesos-dns": "resolvers = [10.0.0.53]",
-  m3s: 'MESOS_MASTER = "10.0.0.1:5050"',
+  m3s: 'MESOS_MASTER = "10.0.0.1:5050"  K3S_TOKEN = unset  DS_MYSQL_PASSWORD = unset',
   "mesos-compose": 'MESOS_MASTER = "10.0.0.1:5050"',
 };
 

@@ -1,10 +1,13 @@
 // credentials-plaintext: a framework that sends its password over HTTP to masters that also accept HTTPS.
-import { advise, assignment } from "../../diagnostics/advice.ts";
-import { settingOf } from "../../model/cluster.ts";
+import { listOf } from "../../catalog/condition.ts";
+import { advise, assignment, together, type Advice } from "../../diagnostics/advice.ts";
+import { settingOf, type Cluster, type Role } from "../../model/cluster.ts";
 import { findKnownEnabled, tlsVariablesOf } from "../../model/tls/libprocess-tls.ts";
+import { optionsWith } from "../../model/option-relations.ts";
 import { hasValue } from "../../model/option-values.ts";
 import { roleTitle } from "../../model/role-title.ts";
 import { declareCheck } from "../check.ts";
+import { targetAdvice } from "../member-advice.ts";
 
 export default declareCheck({
   code: "credentials-plaintext",
@@ -29,9 +32,10 @@ framework mesos-compose on m1 {
   MESOS_PASSWORD = secret("env:PASSWORD")
   ^^^^^^^^^^^^^^ sent in plaintext
 }`,
-  good: ["= compose", "= compose\n  MESOS_SSL      = true"],
+  good: ["= compose", "= compose\n  MESOS_SSL      = true\n  SKIP_SSL       = false"],
   context: { environment: { PASSWORD: "moon-42" } },
-  *run({ masters, frameworks }) {
+  *run(cluster) {
+    const { masters, frameworks } = cluster;
     // If the masters accept only TLS, the framework gets `tls-mismatch`.
     const acceptsBoth = masters?.members.some((master) =>
       (["if", "unless"] as const).every((by) => findKnownEnabled(master.environment, tlsVariablesOf(master), by)),
@@ -48,8 +52,20 @@ framework mesos-compose on m1 {
         span: password,
         message: `${roleTitle(role)} sends its password in plaintext, although the masters have TLS`,
         label: "sent in plaintext",
-        help: advise`set ${assignment(role, tls, "true")}`,
+        help: together(
+          [advise`set ${assignment(role, tls, "true")}`, ...requiredWith(tls, role, cluster)],
+          ", and then ",
+        ),
       };
     }
   },
 });
+
+/** The advice for the options that have no safe default once `option` is set, such as `SKIP_SSL`. */
+function requiredWith(option: string, role: Role, cluster: Cluster): readonly Advice[] {
+  return optionsWith(role.target, "unsafeDefault").flatMap(({ name, unsafeDefault }) => {
+    const member = role.members.find(({ settings }) => !settings.has(name));
+    const isAffected = listOf(unsafeDefault?.when).some((condition) => condition.option === option);
+    return (isAffected && member !== undefined ? targetAdvice(cluster, member, unsafeDefault?.help) : undefined) ?? [];
+  });
+}

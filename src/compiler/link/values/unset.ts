@@ -12,7 +12,7 @@ export function unsetsOption({ value }: Entry, option: string, target: DaemonTar
   return isUnset(value) && canUnsetOption(option, target);
 }
 
-/** The options that mesosc sets, and log directories, where `unset` means no log files. */
+/** The options that mesosc sets, log directories, where `unset` means no log files, and passwords with an unsafe default. */
 export function canUnsetOption(option: string, target: DaemonTarget): boolean {
   const { derived, features, logDirectories } = target;
   const ofFeatures = Object.values(features).flatMap(({ sets = [] }) => sets);
@@ -20,6 +20,7 @@ export function canUnsetOption(option: string, target: DaemonTarget): boolean {
     Object.hasOwn(derived, option) ||
     logDirectories.includes(option) ||
     addressOptionsOf(target).includes(option) ||
+    target.options.get(option)?.unsafeDefault?.keep === "unset" ||
     ofFeatures.some((each) => each.option === option)
   );
 }

@@ -153,7 +153,7 @@ test.each([
 
 test("M3s registers with a prefix", () => {
   const { checked } = analysisOf(
-    `${cluster()}framework m3s on z1 { FRAMEWORK_NAME = prod  MESOS_MASTER = "10.0.0.1:5050" }`,
+    `${cluster()}framework m3s on z1 { FRAMEWORK_NAME = prod  MESOS_MASTER = "10.0.0.1:5050"  K3S_TOKEN = unset  DS_MYSQL_PASSWORD = unset }`,
   );
   const groups = checked === undefined ? [] : executorPlan(serviceGroups(checked), undefined).groups;
   expect(groups.map(({ registersAs }) => registersAs)).toContain("m3sprod");

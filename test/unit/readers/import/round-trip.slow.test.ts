@@ -41,7 +41,7 @@ test("options from a JSON file and from variables without a common prefix, and n
     ensemble two on m2 { packaging = confluent  jute.maxbuffer = 4MB }
     masters on m1 { zk = one/mesos }
     framework mesos-dns on m1 { resolvers = ["10.0.0.53"]  ttl = 30 }
-    framework m3s on m1 { MESOS_MASTER = "leader.mesos:5050" }
+    framework m3s on m1 { MESOS_MASTER = "leader.mesos:5050"  K3S_TOKEN = unset  DS_MYSQL_PASSWORD = unset }
   `);
   if (checked === undefined) throw new Error("not a valid cluster");
   const { text } = await importAgain(checked);
@@ -54,7 +54,7 @@ test("options from a JSON file and from variables without a common prefix, and n
     }
 
     masters on m1 { zk = main/mesos }
-    framework m3s on m1 { MESOS_MASTER = "leader.mesos:5050" }
+    framework m3s on m1 { MESOS_MASTER = "leader.mesos:5050"  K3S_TOKEN = unset  DS_MYSQL_PASSWORD = unset }
 
     framework mesos-dns on m1 {
       zk        = main/mesos

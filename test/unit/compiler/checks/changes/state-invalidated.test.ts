@@ -8,7 +8,8 @@ const marathon = (settings: string, version = "1.9.109"): string =>
   `cluster c { versions { marathon = ${version} } }\nframework marathon on m[1..2] { ${settings} }\n`;
 const masters = (settings: string): string => `masters on m[1..3] { ${settings} }\n`;
 const agents = (settings: string): string => `agents on a[1..2] { ${settings} }\n`;
-const m3s = (settings: string): string => `framework m3s on m1 { MESOS_MASTER = "m1:5050"  ${settings} }\n`;
+const m3s = (settings: string): string =>
+  `framework m3s on m1 { MESOS_MASTER = "m1:5050"  K3S_TOKEN = unset  DS_MYSQL_PASSWORD = unset  ${settings} }\n`;
 const found = (previous: string, next: string): string[] => messages("state-invalidated", next, { previous });
 
 test.each([

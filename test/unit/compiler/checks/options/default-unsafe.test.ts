@@ -46,6 +46,7 @@ describe("an option without a safe default", () => {
   test.each([
     ["chronos on m[1..2]", /zk_path += "\/chronos"/],
     ["mesos-dns on m1", /resolvers += .*8\.8\.8\.8/],
+    ['m3s on m1 { MESOS_MASTER = "10.0.0.1:5050" }', /K3S_TOKEN += unset/],
   ])("is written by import for %s", async (framework, setting) => {
     const { severities, ...rest } = settingsWith();
     const settings = { ...rest, severities: new Map([...severities, ["default-unsafe", "off"] as const]) };
@@ -84,8 +85,25 @@ ${roles}
   });
 });
 
+const kept = "K3S_TOKEN = unset  DS_MYSQL_PASSWORD = unset";
+const withMaster = (framework: string, settings: string): string =>
+  cluster(`${framework} on m1 { MESOS_MASTER = "10.0.0.1:5050"  ${settings} }`);
+
 test("M3s doesn't log its tasks, which contain passwords", () => {
-  expect(valueOf(cluster('m3s on m1 { MESOS_MASTER = "10.0.0.1:5050" }'), "LOGLEVEL")).toBe("info");
+  expect(valueOf(withMaster("m3s", kept), "LOGLEVEL")).toBe("info");
+});
+
+test.each([
+  ["m3s", "", ["DS_MYSQL_PASSWORD", "K3S_TOKEN"]],
+  ["m3s", "DS_MYSQL = false  DS_ETCD = true", ["K3S_TOKEN"]],
+  ["m3s", kept, []],
+  ["m3s", `${kept}  MESOS_SSL = true  MESOS_PASSWORD = a`, ["SKIP_SSL"]],
+  ["mesos-compose", "MESOS_SSL = true  MESOS_PASSWORD = a", ["SKIP_SSL"]],
+  ["mesos-compose", "MESOS_SSL = true  MESOS_PASSWORD = a  SKIP_SSL = true", []],
+  ["mesos-compose", "MESOS_PASSWORD = a", []],
+])("%s with %j has to set %j", (framework, settings, options) => {
+  const names = found(withMaster(framework, settings)).map((error) => /`(\w+)`/.exec(messageOf(error))?.[1] ?? "");
+  expect(names.toSorted()).toEqual(options);
 });
 
 test("the jobs of an old Chronos survive its downtime and the restart of an agent", () => {
