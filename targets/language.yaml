@@ -320,8 +320,9 @@ sections:
   resources: "Resources that the agent offers: `cpus = 8  mem = 30GB  ports = [31000..32000]`."
   users: >-
     Users who can authenticate, and their passwords: `kafka = secret("env:KAFKA_PASSWORD")`. All other clients are
-    rejected. `users` authenticates clients but doesn't authorize them: any user can change a znode unless its ACL
-    forbids that. `mesosc client-config --acls` prints the commands that confine each client to its path.
+    rejected. The ports between servers also need `peer_users`, TLS or the firewall. `users` authenticates clients but
+    doesn't authorize them: any user can change a znode unless its ACL forbids that. `mesosc client-config --acls` prints
+    the commands that confine each client to its path.
   peer_users: >-
     The credentials with which ZooKeeper servers authenticate to each other: `quorum = secret("env:QUORUM_PASSWORD")`.
     Servers authenticate as the first user, and accept all of them. To change the password without downtime, use three

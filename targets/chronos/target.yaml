@@ -145,6 +145,9 @@ taskAccess:
     unless: { option: zk_auth }
     missing: "`zk_auth`"
     inZooKeeper: true
+  - through: JMX
+    ports: [com.sun.management.jmxremote.port]
+    missing: "`com.sun.management.jmxremote.authenticate`"
 
 rollout:
   restart: leader-last

@@ -367,6 +367,9 @@ taskAccess:
     unless: { option: zk, like: "@|^file:" }
     missing: credentials in `zk`
     inZooKeeper: true
+  - through: JMX
+    ports: [com.sun.management.jmxremote.port]
+    missing: "`com.sun.management.jmxremote.authenticate`"
 
 rollout:
   restart: leader-last

@@ -106,7 +106,7 @@ definitions:
     - { variable: KAFKA_HEAP_OPTS, options: [-Xmx512M, -Xms512M], unless: { section: jvm } }
     - { since: 3.4.7, variable: KAFKA_JVM_PERFORMANCE_OPTS, options: [-XX:+UseG1GC] }
     - { variable: KAFKA_GC_LOG_OPTS }
-    - { variable: KAFKA_JMX_OPTS }
+    - { variable: KAFKA_JMX_OPTS, options: [-Dcom.sun.management.jmxremote.authenticate=false] }
     - { variable: KAFKA_LOG4J_OPTS }
   - &zkserver-script-variables
     - GREP
@@ -611,22 +611,54 @@ authenticates:
   - { party: clients, when: { option: enforce.auth.enabled, is: "true" } }
   - { party: servers, when: { option: quorum.auth.serverRequireSasl, is: "true" } }
 
-# Each of these bypasses the ACLs of the znodes that Mesos and its frameworks keep here.
+authenticatedPorts:
+  - { ports: &client-ports [clientPort, secureClientPort], when: *sasl-required }
+  # The schemes `digest` and `ip` admit everyone.
+  - ports: *client-ports
+    when:
+      - { option: enforce.auth.enabled, is: "true" }
+      - { option: enforce.auth.schemes, like: "^(sasl|x509)(, *(sasl|x509))*$" }
+  # Without a truststore, Java accepts the certificates of all public CAs.
+  - ports: [secureClientPort]
+    when: [{ option: ssl.clientAuth, is: need }, { option: ssl.trustStore.location }]
+  # ObserverMaster.java authenticates observers in the same ways as the leader.
+  - ports: &peer-ports [peerPort, electionPort, observerMasterPort]
+    when: { option: quorum.auth.serverRequireSasl, is: "true" }
+  - ports: *peer-ports
+    when: [{ option: sslQuorum, is: "true" }, { option: ssl.quorum.clientAuth, is: need }]
+    unless: { option: portUnification, is: "true" }
+  - ports: [admin.serverPort]
+    when: [{ option: admin.forceHttps, is: "true" }, { option: admin.needClientAuth, is: "true" }]
+
+# Each of these bypasses the ACLs of the znodes that Mesos and its frameworks keep here. Those with `ports` also bypass the
+# authentication of clients.
 taskAccess:
-  # The leader trusts the identities in the requests that another server forwards (LearnerHandler.java).
+  # The leader sends its data to any server, and trusts the identities in the requests that one forwards (LearnerHandler.java).
   - &peer-access
     through: the ports between servers
+    ports: *peer-ports
     since: 3.4.10
-    when: { members: 2 }
-    unless: [&peer-logins { option: quorum.auth.serverRequireSasl, is: "true" }, { option: sslQuorum, is: "true" }]
     missing: "`peer_users`"
-  # With either of these settings, TLS doesn't require a certificate.
-  - <<: *peer-access
-    when: [{ members: 2, option: sslQuorum, is: "true" }, { option: portUnification, is: "true" }]
-    unless: *peer-logins
-  - <<: *peer-access
-    when: [{ members: 2, option: sslQuorum, is: "true" }, { option: ssl.quorum.clientAuth, is: [none, want] }]
-    unless: [*peer-logins, { option: portUnification, is: "true" }]
+  # `snapshot` and `restore` check only the ACL of `/`, which is open by default, and accept any `digest` user (Commands.java).
+  - &admin-access
+    through: the admin server
+    ports: [admin.serverPort]
+    since: 3.9.0
+    when: { option: admin.snapshot.enabled, is: "true" }
+    unless: { option: serializeLastProcessedZxid.enabled, is: "false" }
+    missing: "`admin.serverAddress = 127.0.0.1`"
+  - { <<: *admin-access, when: { option: admin.restore.enabled, is: "true" } }
+  # `system_properties` shows the password.
+  - through: the admin server
+    ports: [admin.serverPort]
+    since: 3.5.1
+    when: { option: SASLAuthenticationProvider.superPassword }
+    missing: "`admin.serverAddress = 127.0.0.1`"
+  # A JMX client can run its own code in the JVM.
+  - { through: JMX, ports: [JMXPORT], missing: "`JMXAUTH`" }
+  - through: JMX
+    ports: [JMX_PORT, com.sun.management.jmxremote.port]
+    missing: "`com.sun.management.jmxremote.authenticate`"
   - through: znodes with ACLs
     when: { option: skipACL, is: "yes" }
     missing: "`skipACL = no`"

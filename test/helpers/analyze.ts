@@ -27,6 +27,7 @@ export interface Given extends ExampleContext {
 
 /** Tests select many old versions, and most of them exist only as tarballs. No test deletes log files, and few set `os` or `firewall`. */
 export const offByDefault = [
+  "authentication-incomplete",
   "firewall-missing",
   "logs-unpruned",
   "os-assumed",

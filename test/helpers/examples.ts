@@ -27,7 +27,13 @@ export const examples: readonly CodeExample[] = [...codes.values()].flatMap((cod
     const given = {
       ...code.context,
       ...(before === undefined ? {} : { previous: before }),
-      settings: settingsWith(code.code, "firewall-missing", "os-assumed", "version-unpinned"),
+      settings: settingsWith(
+        code.code,
+        "authentication-incomplete",
+        "firewall-missing",
+        "os-assumed",
+        "version-unpinned",
+      ),
     };
     // `port-shared` and `state-shared` require the analyses of several files, and `comparison-skipped` an output directory.
     const checked =

@@ -66,6 +66,7 @@ export const fixExceptions: Readonly<Record<string, readonly FixException[]>> = 
   ],
 
   "only the user has the credentials or the certificate": [
+    "authentication-incomplete",
     "certificate-address",
     "client-authentication",
     "credentials-missing",

@@ -58,8 +58,11 @@ function followWith(
   // Help uses these names for the secrets that the user has to provide.
   const environment = {
     NAME: "Xk7Qm2pLw9",
+    DS_MYSQL_PASSWORD: "Xk7Qm2pLw9",
+    K3S_TOKEN: "Xk7Qm2pLw9",
     MESOS_SECRET: "Xk7Qm2pLw9",
     PASSWORD: "Xk7Qm2pLw9",
+    QUORUM_PASSWORD: "Xk7Qm2pLw9",
     USER_AND_PASSWORD: "admin:Xk7Qm2pLw9",
     ...context.environment,
   };

@@ -17,6 +17,7 @@ export interface Run {
  * `firewall` and the versions. `strictFolder` in folder.ts creates a directory to which they don't apply.
  */
 export const withoutStatements: ReadonlyMap<string, "off"> = new Map([
+  ["authentication-incomplete", "off"],
   ["firewall-missing", "off"],
   ["os-assumed", "off"],
   ["version-unpinned", "off"],

@@ -23,14 +23,18 @@ async function startVault({ lab, variables, terminal }: Reader): Promise<void> {
 
 manualScenario("the manual: clients, passwords and ACLs", {}, async (reader) => {
   const { terminal, edit, run, checkout, variables, hosts } = reader;
-  Object.assign(variables, { JAVA_TOOL_OPTIONS: quickJava, ADMIN_PASSWORD: "admin-password" });
+  Object.assign(variables, {
+    JAVA_TOOL_OPTIONS: quickJava,
+    ADMIN_PASSWORD: "admin-password",
+    QUORUM_PASSWORD: "quorum-password",
+  });
   edit(`${prod()}${kafka}client zkcli as operators at ${controllerAddress}\n`);
   await run("mesosc apply");
   expect(await follow("docs/clients.md#connect-with-zkcli", terminal)).toContain("[zookeeper]");
 
   await startVault(reader);
   const users = 'users { admin = secret("env:ADMIN_PASSWORD")  kafka = secret("env:KAFKA_PASSWORD") }';
-  edit(prod(`superUser = admin  ${users}`) + kafka);
+  edit(prod(`superUser = admin  ${users}  peer_users { quorum = secret("env:QUORUM_PASSWORD") }`) + kafka);
   expect(await follow("docs/secrets.md#keep-secrets-out-of-git", terminal)).toContain("clients_updated");
   await shell(hosts.z1, "grep -r from-vault /etc/zookeeper");
   variables["KAFKA_PASSWORD"] = "from-vault";

@@ -23,7 +23,7 @@ const blocksOf = (page: string): readonly string[] =>
 const [first = ""] = blocksOf("deploy.md");
 const [secured = "", second = ""] = blocksOf("security.md");
 
-/** A guide's cluster file, with the addresses, the version and the small heaps of the lab. */
+/** A guide's cluster file, with the lab's addresses, version and small heaps. Without the firewall, only authentication rejects requests. */
 function inLab(source: string): string {
   const add = (text: string, head: RegExp, settings: string): string =>
     text.replace(
@@ -31,6 +31,8 @@ function inLab(source: string): string {
       (all, start: string) => `${start} { ${settings} ${all.includes("{") ? "" : "}"}`,
     );
   let text = source
+    .replace("firewall = nftables", "firewall = none")
+    .replace(/^client .*\n/m, "")
     .replace("1.11.0-0.9.0", contractVersions.mesos)
     .replace(/node m\[.*/, `node m[1..3] at ${network}.[1..3]`)
     .replace(/node a\[.*/, `node a[1..2] at ${network}.[4..5]`)

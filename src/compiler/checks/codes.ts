@@ -112,7 +112,7 @@ amend node zk[1..3] at 10.1.0.[1..3]`,
     "prod.mesos": `
 cluster prod { os = debian12 }
 node zk[1..3] at 10.0.0.[1..3]
-ensemble main on zk* { users { app = secret("file:prod/app") } }`,
+ensemble main on zk* { peer_users { app = secret("file:prod/app") } }`,
   },
   good: ["prod/app", "${cluster.name}/app"],
   context: { otherFiles: { "prod/app": "Zr8kq2LmX4", "staging/app": "Hw3nb7TcV9" } },

@@ -117,6 +117,7 @@ export { default as tlsMismatch } from "./tls/tls-mismatch.ts";
 export { default as versionEndOfLife } from "./versions/version-end-of-life.ts";
 export { default as versionUnpinned } from "./versions/version-unpinned.ts";
 export { default as versionVulnerable } from "./versions/version-vulnerable.ts";
+export { default as authenticationIncomplete } from "./zookeeper/authentication-incomplete.ts";
 export { default as ensembleEven } from "./zookeeper/ensemble-even.ts";
 export { default as ensembleGroups } from "./zookeeper/ensemble-groups.ts";
 export { default as ensembleIpv6 } from "./zookeeper/ensemble-ipv6.ts";

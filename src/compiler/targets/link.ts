@@ -93,6 +93,7 @@ const manifestDefaults = {
   identity: [],
   traits: {},
   authenticates: [],
+  authenticatedPorts: [],
   taskAccess: [],
   contracts: {},
   cgroups: [],

@@ -294,6 +294,8 @@ export interface DaemonManifest {
   readonly traits?: Traits;
   /** The parties that must authenticate to the daemon, such as `agents`, for `mesosc graph`. */
   readonly authenticates?: readonly (Conditional & { readonly party: SingleLine })[];
+  /** The conditions under which ports require credentials. One entry is enough for a port. JMX needs no entry. */
+  readonly authenticatedPorts?: readonly AuthenticatedPorts[];
   /** The interfaces through which anyone can run or kill tasks until a setting closes them, for `tasks-unrestricted`. */
   readonly taskAccess?: readonly TaskAccess[];
   /**
@@ -597,12 +599,23 @@ export interface VariablesUse extends VariableSet {
   readonly program: string;
 }
 
+/** Ports that reject clients without credentials if the conditions apply. */
+export interface AuthenticatedPorts extends Conditional {
+  /** The `setting` of each port. */
+  readonly ports: NonEmpty<SingleLine>;
+}
+
 /** An interface of a daemon. It is open if the conditions apply. */
 export interface TaskAccess extends Conditional {
   /** Such as `the operator API`. */
   readonly through: SingleLine;
   /** The setting that closes it. Completes "missing: …", such as "`http_credentials`". */
   readonly missing: SingleLine;
+  /**
+   * The `setting` of each port, if the interface has ports of its own. It is then open only if one of them accepts other hosts
+   * without credentials.
+   */
+  readonly ports?: NonEmpty<SingleLine>;
   /** The interface is the daemon's znodes, so the firewall that closes it is the ensemble's. */
   readonly inZooKeeper?: true;
 }

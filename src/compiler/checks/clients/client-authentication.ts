@@ -26,7 +26,7 @@ A client's \`user\` must be one of the ensemble's users. It defaults to the only
 
 ZooKeeper compares \`X509AuthenticationProvider.superUser\` with the whole subject of a certificate, and a company's CA often adds attributes to that subject. A mismatch is a warning.`,
   bad: `
-cluster c { os = debian12 }
+cluster c { os = debian12  firewall = nftables }
 node zk[1..3] at 10.0.0.[1..3]
 ensemble main on zk* { users { kafka = secret("env:KAFKA_PASSWORD") } }
 client kafka at 10.31.0.0/24 { user = broker }

@@ -24,8 +24,10 @@ ensemble main on m[1..3] {
   serverCnxnFactory       = org.apache.zookeeper.server.NettyServerCnxnFactory
   ssl.keyStore.location   = "/etc/zookeeper/key.pem"
   ssl.trustStore.location = "/etc/zookeeper/ca.pem"
+  peer_users { quorum = secret("env:QUORUM_PASSWORD") }
 }`,
   good: ["= 0", "= 2181"],
+  context: { environment: { QUORUM_PASSWORD: "Rt4Vn8cHs3" } },
   *checkEnsemble(ensemble, cluster) {
     const plain = writtenSettings(ensemble.members, "clientPort").find(({ setting }) => setting.text === "0");
     if (plain === undefined) return;

@@ -2,11 +2,12 @@
 import { advise, assignment, clusterOwner, either, type Advice } from "../../diagnostics/advice.ts";
 import type { Fix } from "../../diagnostics/code.ts";
 import { formatList } from "../../diagnostics/wording.ts";
-import { listRequiredSchemes } from "../../model/clients/client-credentials.ts";
-import { membersOf, type Cluster, type Member, type Node, type Role } from "../../model/cluster.ts";
+import type { Cluster, Member, Node, Role } from "../../model/cluster.ts";
+import { anonymousListenersOf, requiresCredentials } from "../../model/network/anonymous-ports.ts";
+import { portsOf } from "../../model/network/ports.ts";
 import { isNameSet } from "../../model/option-values.ts";
 import { roleTitle } from "../../model/role-title.ts";
-import { findUnboundListener } from "../../model/network/bindings.ts";
+import { findUnboundListener, type UnboundListener } from "../../model/network/bindings.ts";
 import { loopbackAddressOf } from "../../model/network/loopback.ts";
 import { declareCheck } from "../check.ts";
 import { addClusterSetting } from "../fixes.ts";
@@ -24,6 +25,8 @@ export default declareCheck({
 
 Set \`firewall = nftables\` in the cluster block, and declare the clients. If something else restricts the ports, such as a security group or your own rules, set \`firewall = none\`. A node's block can override either value. A node needs neither if all of its listeners are bound to a loopback address, which is the default for a node at 127.0.0.1.
 
+An ensemble without Mesos needs no \`firewall\` if each of its ports requires authentication or is bound to a loopback address. That takes \`users\` and \`peer_users\`, or \`kerberos\`, or \`tls = true\` without a plaintext port. The metrics port has no authentication.
+
 If the cluster was deployed without \`firewall\`, \`firewall = none\` changes no file on its hosts. The commands that you may need in an outage, such as \`status\`, \`restart\` and \`restore\`, work in spite of this error.`,
   bad: `
 cluster c { os = debian12 }
@@ -36,7 +39,7 @@ client kafka at 10.30.0.0/24`,
   *run(cluster) {
     // An external ensemble has no members, and a node without a role has no ports.
     const open = cluster.roles
-      .map((role) => ({ role, members: role.members.filter((member) => lacksStatement(role, member, cluster)) }))
+      .map((role) => ({ role, members: role.members.filter(lacksStatement) }))
       .filter(({ members }) => members.length > 0);
     const nodes = [...new Set(open.flatMap(({ members }) => members.map(({ node }) => node)))];
     const [first] = nodes;
@@ -44,12 +47,19 @@ client kafka at 10.30.0.0/24`,
 
     const isSetElsewhere = cluster.nodes.some(({ lacksFirewall }) => lacksFirewall !== true);
     const where = isSetElsewhere ? ` for ${formatList(nodes.map(({ name }) => name))}` : "";
-    const scope = where + describeUnbound(open.flatMap(({ members }) => members));
+    const members = open.flatMap((each) => each.members);
+    const remaining = listRemainingPorts(members);
+    const scope = where + (remaining.length > 0 ? "" : describeUnbound(members));
     const roles = open.map(({ role }) => role);
     const firewall = firewallAdvice(cluster, nodes);
+    const titles = formatList(roles.map(roleTitle));
+    const risk =
+      remaining.length > 0
+        ? `anyone can connect to ${titles} without credentials on ${formatList(remaining)}`
+        : `anyone who can connect to ${titles} can ${describeHarm(roles, cluster)}`;
     yield {
       span: isSetElsewhere ? first.span : cluster.span,
-      message: `\`firewall\` isn't set${scope}: anyone who can connect to ${formatList(roles.map(roleTitle))} can ${describeHarm(roles, cluster)}`,
+      message: `\`firewall\` isn't set${scope}: ${risk}`,
       label: "no `firewall`",
       help: firewall === undefined ? helpWithoutFirewall(nodes) : either([firewall, keepOpen], ";\nor "),
       fix: firewall && enableFirewall(cluster),
@@ -58,9 +68,10 @@ client kafka at 10.30.0.0/24`,
   },
 });
 
-function lacksStatement(role: Role, member: Member, cluster: Cluster): boolean {
+function lacksStatement(member: Member): boolean {
   if (member.node.lacksFirewall !== true || findUnboundListener(member) === undefined) return false;
-  return !needsNoStatement(role, member, cluster);
+  // Mesos' processes accept each other's messages without authentication, so only ZooKeeper can do without a firewall.
+  return member.role.kind !== "ensemble" || anonymousListenersOf(member).length > 0;
 }
 
 /** On a loopback node, the user expects every port to be bound: ", and port 10000 (API) of framework m3s isn't …". */
@@ -68,13 +79,19 @@ function describeUnbound(members: readonly Member[]): string {
   const member = members.find(({ node }) => loopbackAddressOf(node) !== undefined);
   const listener = member && findUnboundListener(member);
   if (member === undefined || listener === undefined) return "";
-  const port = listener.port === undefined ? "a port" : `port ${listener.port}`;
-  return `, and ${port} (${listener.purpose}) of ${roleTitle(member.role)} isn't bound to loopback`;
+  return `, and ${describeListener(listener)} of ${roleTitle(member.role)} isn't bound to loopback`;
 }
 
-/** Whether the member's ports are safe without a firewall. */
-function needsNoStatement(_role: Role, _member: Member, _cluster: Cluster): boolean {
-  return false;
+function describeListener({ port, purpose }: UnboundListener): string {
+  return `${port === undefined ? "a port" : `port ${port}`} (${purpose})`;
+}
+
+/** The ports that are still open, if all members are ZooKeeper servers that require credentials on another port. */
+function listRemainingPorts(members: readonly Member[]): readonly string[] {
+  const hasBegun = (member: Member): boolean =>
+    member.role.kind === "ensemble" &&
+    portsOf(member).some((port) => port.facts.serves !== "monitoring" && requiresCredentials(port));
+  return members.every(hasBegun) ? [...new Set(members.flatMap(anonymousListenersOf).map(describeListener))] : [];
 }
 
 /** With authentication, only what remains open is named. */
@@ -85,8 +102,7 @@ function describeHarm(roles: readonly Role[], { masters }: Cluster): string {
       ? "use each interface that requires no password, and forge messages between Mesos' processes"
       : "run commands as root";
   }
-  const requiresLogin = membersOf(roles).every((member) => listRequiredSchemes(member).length > 0);
-  return requiresLogin ? "use the ports that require no authentication" : "read and change all data";
+  return "read and change all data";
 }
 
 const none = assignment(clusterOwner, "firewall", "none");

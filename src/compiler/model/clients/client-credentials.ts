@@ -94,7 +94,7 @@ function listUsers(member: Member): readonly string[] {
 }
 
 /** How a server authenticates clients with SASL, which its JAAS file configures. Undefined if it doesn't. */
-function findSaslLogin(member: Member): ClientCredentials["login"] {
+export function findSaslLogin(member: Member): ClientCredentials["login"] {
   if (listUsers(member).length > 0) return "password";
   if (member.invalidOptions.has(jaasOption)) return "unknown";
   // A JAAS file alone may be only for authentication between servers.

@@ -57,18 +57,22 @@ export function findUnboundListener(member: Member): UnboundListener | undefined
   const peers = portsOf(member).find(({ facts: { serves } }) => serves === "peers");
   if (peers !== undefined && !bindsPeerPorts(member)) return { port: peers.port, purpose: peers.purpose };
   if (opensRandomJmxPort(member)) return { port: undefined, purpose: "JMX" };
-  // A metrics exporter or a debugger has its own listener.
-  if (jvmWords(member).some((word) => javaAgent.test(publicStart(word))))
-    return { port: undefined, purpose: "Java agent" };
+  if (hasJavaAgent(member)) return { port: undefined, purpose: "Java agent" };
   return bindsExecutors(member) ? undefined : { port: undefined, purpose: "executors" };
 }
 
 const javaAgent = /^-(?:javaagent|agentlib|agentpath|Xrun)/;
 
-function isBound(member: Member, facts: PortFacts): boolean {
+/** A metrics exporter or a debugger has its own listener. */
+export function hasJavaAgent(member: Member): boolean {
+  return jvmWords(member).some((word) => javaAgent.test(publicStart(word)));
+}
+
+/** Whether the port listens only on a loopback address. */
+export function isBound(member: Member, facts: PortFacts): boolean {
   const name = addressOptionOf(facts, member.role.target);
   if (name !== undefined) return isLoopback(optionText(member, name));
-  if (facts.serves === "observers") return bindsPeerPorts(member);
+  if (facts.serves === "peers" || facts.serves === "observers") return bindsPeerPorts(member);
   return facts.serves === "mesos" && isLoopback(libprocessAddress(member));
 }
 

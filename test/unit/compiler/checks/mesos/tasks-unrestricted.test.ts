@@ -7,7 +7,9 @@ import { linkedBuiltinTargets } from "../../../../../src/compiler/workspace/work
 import { diagnosticsOf, settingsWith } from "../../../../helpers/analyze.ts";
 
 const guide = readFileSync(join(import.meta.dirname, "../../../../../docs/mesos/security.md"), "utf8");
-const secured = /```mesos\n(# file: [^]*?)```/.exec(guide)?.[1] ?? "";
+const example = /```mesos\n(# file: [^]*?)```/.exec(guide)?.[1] ?? "";
+/** Without the firewall, only the settings close the interfaces. */
+const secured = example.replace("firewall = nftables", "firewall = none");
 const names = "OPERATOR_SECRET AGENT_SECRET MARATHON_SECRET ZK_SECRET QUORUM_SECRET EXECUTOR_KEY MESOS_SECRET".split(
   " ",
 );
@@ -73,6 +75,27 @@ test.each(["portUnification = true", "ssl.quorum.clientAuth = none"])(
   },
 );
 
+test.each([
+  [
+    "peer_users",
+    "packaging = tarball  version = 3.9.7  admin.serverPort = 8081",
+    "ensemble main",
+    "`admin.serverAddress = 127.0.0.1`",
+  ],
+  ["peer_users", "environment { JMXPORT = 9010 }", "ensemble main", "`JMXAUTH`"],
+  [
+    "mesos_user",
+    'jvm { options = ["-Dcom.sun.management.jmxremote.port=9010", "-Dcom.sun.management.jmxremote.authenticate=false"] }',
+    "framework marathon",
+    "`com.sun.management.jmxremote.authenticate`",
+  ],
+])("next to %s, %s is another way in, unless the firewall closes it", (next, settings, reached, missing) => {
+  expect(messagesOf(secured.replace(next, `${settings}  ${next}`))).toEqual([
+    `anyone who can connect to ${reached} can run or kill tasks; missing: ${missing}`,
+  ]);
+  expect(messagesOf(example.replace(next, `${settings}  ${next}`))).toEqual([]);
+});
+
 test("before Mesos 1.5, the page with the flags has to be closed too", () => {
   const source = secured
     .replace("1.11.0-0.9.0", "1.4.3")
@@ -106,6 +129,14 @@ test("the firewall closes every interface, unless a client opens it to everyone"
   ]);
   const [notice] = noticesOf(plain("firewall = nftables", client("0.0.0.0/0")));
   expect(notice && describeDiagnostic(notice).help).toMatch(/^close the gap in the firewall/);
+});
+
+test("a cluster whose listeners are bound to loopback has no open interface", () => {
+  const source = "cluster c { os = debian12 }\nnode n at 127.0.0.1\nensemble main on n\nmasters on n\nagents on n";
+  expect(messagesOf(source)).toEqual([]);
+  expect(messagesOf(source.replace("main on n", "main on n { clientPortAddress = 0.0.0.0 }"))).toEqual([
+    "anyone who can connect to ensemble main can run or kill tasks",
+  ]);
 });
 
 test("the firewall doesn't cover an ensemble outside the cluster file", () => {

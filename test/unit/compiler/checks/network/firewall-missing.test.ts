@@ -44,7 +44,7 @@ test.each([
   [
     "an ensemble with users",
     ensemble.replace("on z*", 'on z* { users { app = secret("env:PASSWORD") } }'),
-    "can use the ports that require no authentication",
+    "without credentials on port 2888 (peers) and port 3888 (elections)",
   ],
   [
     "masters with credentials",
