@@ -14,9 +14,9 @@
 // `|` begins a line of a file, and `->` the target of a link. `{{1}}` is a numbered variable, whose values follow its line.
 // Reading this gives an entry for each node and each of its files, such as one for z2 whose content is "2\n".
 import { escapeControls } from "../diagnostics/escape-controls.ts";
-import { expandPattern } from "../link/names/patterns.ts";
 import { printChanges } from "./snapshot-changes.ts";
-import { unescapeText, type Host } from "./snapshot-lines.ts";
+import { withoutGroups } from "./snapshot-groups.ts";
+import { expandNodes, joinNodeLists, unescapeText, type Host } from "./snapshot-lines.ts";
 import { clusterOfSnapshot, isSameSnapshot, printEntries, type Entry } from "./snapshot.ts";
 import { textDifference } from "./unified.ts";
 
@@ -43,11 +43,7 @@ export function readIntactEntries(snapshot: string): readonly Entry[] | undefine
 
 /** The inverse of `printEntries`. Skips or misreads text that it didn't print. */
 function readEntries(snapshot: string): readonly Entry[] {
-  // A long list of nodes is printed as "these nodes:", with a line for each range. This turns it back into "a[1..9], b[1..9]".
-  const text = snapshot.replaceAll(/these nodes:((?:\n +[\w[]\S*$)+)/gm, (_, list: string) =>
-    list.trim().replaceAll(/\s+/g, ", "),
-  );
-  const [head = "", ...sections] = text.split(/^on /m);
+  const [head = "", ...sections] = joinNodeLists(withoutGroups(snapshot)).split(/^on /m);
   const rows = [...head.matchAll(/^node (\S+)(?: at (\S+))?$/gm)].flatMap(([, names, at]) => pairs(names, at));
   const addresses = new Map(rows);
   const entries = rows.map(([name, address]): Entry => {
@@ -92,12 +88,7 @@ function fill(text: string, { name, address = "" }: Host): string {
 
 /** Pairs each node of a list with its value. A value without a range applies to all nodes. */
 function pairs(nodes = "", value?: string): readonly (readonly [string, string | undefined])[] {
-  const values = value === undefined ? [] : expand(value);
-  const names = nodes.split(", ").flatMap(expand);
+  const values = value === undefined ? [] : expandNodes(value);
+  const names = expandNodes(nodes);
   return names.map((name, index) => [name, values[index] ?? value]);
-}
-
-function expand(pattern: string): readonly string[] {
-  const expansion = expandPattern(pattern);
-  return "names" in expansion ? expansion.names : [pattern];
 }

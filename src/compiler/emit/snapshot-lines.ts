@@ -2,6 +2,7 @@
 import { groupBy } from "../../support/group-by.ts";
 import { memoizeText } from "../../support/memoize.ts";
 import { collapseRanges } from "../link/names/collapse-ranges.ts";
+import { expandPattern } from "../link/names/patterns.ts";
 
 export interface Host {
   readonly name: string;
@@ -94,6 +95,21 @@ export function printNodes(start: string, nodes: readonly string[]): readonly st
   if (list.length <= maxListLength) return [`${start} ${list}`];
   const indent = " ".repeat(start.search(/\S/) + 2);
   return [`${start} these nodes:`, ...ranges.map((range) => indent + range)];
+}
+
+/** Turns each "these nodes:", with its line for each range, back into "a[1..9], b[1..9]". */
+export function joinNodeLists(text: string): string {
+  return text.replaceAll(/these nodes:((?:\n +[\w[]\S*$)+)/gm, (_, list: string) =>
+    list.trim().replaceAll(/\s+/g, ", "),
+  );
+}
+
+/** The items of a list such as "a[1..9], b1". */
+export function expandNodes(list: string): readonly string[] {
+  return list.split(", ").flatMap((pattern) => {
+    const expansion = expandPattern(pattern);
+    return "names" in expansion ? expansion.names : [pattern];
+  });
 }
 
 /** Escapes the start of a variable, and the characters that Git, editors or terminals would change or hide. A word has no spaces. */

@@ -7,6 +7,7 @@ import { maskPasswordsInFile } from "../../support/plain-passwords.ts";
 import { mask } from "../../support/secret.ts";
 import type { ClusterTrees, NodeTree, TreeFile } from "../generate/tree.ts";
 import { collapseRanges, compareNames } from "../link/names/collapse-ranges.ts";
+import { withGroups, withoutGroups } from "./snapshot-groups.ts";
 import { escapeText, generalize, mergeLines, printNodes, shapeOf, type Host } from "./snapshot-lines.ts";
 
 const title = "# mesosc snapshot of cluster ";
@@ -68,7 +69,7 @@ export function printEntries(cluster: string, all: readonly Entry[]): string {
       ...block.lines,
     ]),
   ];
-  return `${lines.join("\n")}\n`;
+  return withGroups(`${lines.join("\n")}\n`);
 }
 
 /** A section lists its nodes once, so that a new node changes one line for each section instead of one for each file. */
@@ -161,10 +162,11 @@ function blockOf(entries: readonly [Entry, ...Entry[]]): Block {
 
 /**
  * Whether two snapshots have the same blocks on the same nodes. Their order is ignored, because mesosc 0.6 to 0.10 sort the blocks
- * by their nodes, and because the entries that are read from a snapshot have no service to sort by.
+ * by their nodes, and because the entries that are read from a snapshot have no service to sort by. So are the
+ * abbreviations for the nodes of a service, which mesosc 0.11 and earlier don't write.
  */
 export function isSameSnapshot(left: string, right: string): boolean {
-  return left === right || withSortedBlocks(left) === withSortedBlocks(right);
+  return left === right || withSortedBlocks(withoutGroups(left)) === withSortedBlocks(withoutGroups(right));
 }
 
 function withSortedBlocks(snapshot: string): string {

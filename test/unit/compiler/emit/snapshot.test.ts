@@ -1,11 +1,12 @@
 // The text of a snapshot.
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { printSnapshot } from "../../../../src/compiler/emit/snapshot.ts";
+import { isSameSnapshot, printSnapshot } from "../../../../src/compiler/emit/snapshot.ts";
 import { snapshotDifference } from "../../../../src/compiler/emit/snapshot-diff.ts";
 import { generate } from "../../../../src/compiler/generate/generate.ts";
 import type { ClusterTrees, NodeTree, TreeFile } from "../../../../src/compiler/generate/tree.ts";
 import { expandPattern } from "../../../../src/compiler/link/names/patterns.ts";
+import { groupBy } from "../../../../src/support/group-by.ts";
 import { mask } from "../../../../src/support/secret.ts";
 import { snapshotInBrowser as snapshot } from "../../../helpers/library.ts";
 import { analysisOf } from "../../../helpers/analyze.ts";
@@ -41,16 +42,19 @@ function restore(text: string): Record<string, string> {
   const addresses = new Map<string, string | undefined>();
   for (const [, names = "", at = ""] of joined.matchAll(/^node (\S+)(?: at (\S+))?$/gm))
     for (const [index, name] of expand(names).entries()) addresses.set(name, expand(at)[index]);
+  const groups = groupBy([...joined.matchAll(/^on (.*)\nservice (\S+)/gm)], ([, , service]) => `{{${service}}}`);
+  const nodesOf = (list: string): readonly string[] =>
+    list.split(", ").flatMap((item) => groups.get(item)?.flatMap(([, own = ""]) => expand(own)) ?? expand(item));
   const files: Record<string, string> = {};
   for (const [, nodes = "", section = ""] of joined.matchAll(/^on (.*)\n((?:(?!on ).*\n)*)/gm)) {
     for (const [, heading = "", body = ""] of section.matchAll(/^((?:file|link|library) .*)\n((?: .*\n)*)/gm)) {
-      for (const node of expand(nodes)) {
+      for (const node of nodesOf(nodes)) {
         const fill = (line: string, values = ""): string =>
           line.replaceAll(/\{\{(node|address|\d+|U\+\w+)\}\}/g, (_, name: string) => {
             if (name.startsWith("U+")) return String.fromCodePoint(Number.parseInt(name.slice(2), 16));
             if (name === "node" || name === "address") return name === "node" ? node : (addresses.get(node) ?? "");
             for (const [, number, value = "", on = ""] of values.matchAll(/\{\{(\d+)\}\} = (\S+) on (.*)/g)) {
-              const index = expand(on).indexOf(node);
+              const index = nodesOf(on).indexOf(node);
               // `expandPattern` accepts only the characters of names.
               const [, before = "", range, after = ""] = /^(.*?)(\[.*\])(.*)$/.exec(value) ?? [];
               if (number === name && index >= 0)
@@ -224,6 +228,46 @@ test("a new agent changes only the lists of nodes", async () => {
   expect(changed.length).toBeLessThanOrEqual(8);
 });
 
+describe("one more agent among 200 behind a firewall", () => {
+  const printed = (nodes: string): Promise<string> =>
+    snapshot({
+      source: {
+        text: `cluster c { os = debian12  firewall = nftables }
+node z[1..3] at 10.0.0.[1..3]
+node m[1..3] at 10.0.0.[11..13]
+${nodes}
+ensemble main on z*
+masters on m*
+agents on a*
+framework marathon on m[1..2]
+client operators at 10.9.0.0/24 { uses = [main, masters, agents, marathon, tasks] }`,
+      },
+    });
+  const fleet = (numbers: string, at = `10.0.1.[${numbers}]`): string => `node a[${numbers}] at ${at}`;
+  const scattered = fleet("1..200", "10.1.[1..200].7");
+
+  test.each([
+    ["at the end", fleet("1..200"), fleet("1..201")],
+    ["in a gap", `${fleet("1..99")}\n${fleet("101..201")}`, fleet("1..201")],
+    ["in the middle of scattered addresses", scattered, `${scattered}\nnode a201 at 10.1.100.9`],
+  ])("is a diff of at most 10 short lines, %s", async (_, before, after) => {
+    const texts = [await printed(before), await printed(after)] as const;
+    const changed = changedLines(...texts);
+    expect(changed.length, changed.join("\n")).toBeLessThanOrEqual(10);
+    expect(changed.filter((line) => line.length > 60)).toEqual([]);
+    expect(snapshotDifference("s", ...texts)).toMatch(/^a\d+: added node at /);
+  });
+
+  test("a snapshot that names the agents in every heading is up to date", async () => {
+    const text = await printed(fleet("1..200"));
+    const old = text.replaceAll(/\{\{mesos-(?:agent|slave)\}\}/g, "a[1..200]");
+    expect(old).not.toBe(text);
+    expect(isSameSnapshot(old, text)).toBe(true);
+    expect(isSameSnapshot(old.replace("on a[1..200],", "on a[1..199],"), text)).toBe(false);
+    expect(snapshotDifference("s", old, await printed(fleet("1..201")))).toMatch(/^a201: added node at /);
+  });
+});
+
 describe("the order of a snapshot", () => {
   const example = `cluster c { os = debian12  versions { mesos = 1.11.0-0.9.0  marathon = 1.9.109 } }
 node m[1..3] at 10.0.0.[11..13]
@@ -332,7 +376,10 @@ describe("the difference between two snapshots", () => {
       "marathon: moved from m1 to m3",
       `m[1..3]: changed file /etc/mesosc/${name}-firewall.nft`,
     ]);
-    expect(lines.filter((line) => !/firewall|dport|Before=/.test(line))).toHaveLength(1);
+    expect(lines.slice(1).filter((line) => !/firewall|dport|Before=/.test(line))).toEqual([
+      expect.stringMatching(/^- +10\.0\.0\.1,$/),
+      expect.stringMatching(/^\+ +10\.0\.0\.3,$/),
+    ]);
     expect(new Set(lines).size).toBe(lines.length);
   });
 
