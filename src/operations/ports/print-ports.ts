@@ -51,6 +51,10 @@ export function printPortAdvice({ ports }: PortsJson, hasClients: boolean): stri
         ? `The task ports of ${destination} are unknown. To list them, write \`resources\` in the cluster file.`
         : `The port of ${destination} for ${purpose} changes at every start. For a fixed port, set \`${setting}\` in the role's \`${setting.includes(".") ? "jvm { options }" : "environment"}\`.`,
     );
+  if (ports.some(({ firstPort, sources }) => firstPort === null && sources.length === 0))
+    notes.push(
+      "A dynamic port is one of the kernel's random ports, 32768 to 60999 by default. If it has no source, only its own host needs to connect.",
+    );
   if (!hasClients) notes.push("The cluster file declares no clients; see `mesosc explain client`.");
   return [...new Set(notes)].map((note) => `\n${wrapText(escapeControls(note))}\n`).join("");
 }

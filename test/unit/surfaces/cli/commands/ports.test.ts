@@ -25,6 +25,7 @@ test("the text shows a dynamic port, with advice", async () => {
   expect(results).toMatch(/dynamic\/tcp +executors +no declared source\n/);
   expect(messages).toContain("LIBPROCESS_PORT");
   expect(messages).not.toContain("executors");
+  expect(messages).toContain("random ports");
 });
 
 test("the JSON matches its schema, and has CIDR notation", async () => {
