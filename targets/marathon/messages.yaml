@@ -1263,6 +1263,13 @@ messages:
     cause: the service's group doesn't exist on this host
     help: Create the group that `systemctl cat SERVICE` shows, or correct its name in the cluster file
 
+  - text: "mesosc: not starting …: its firewall rules can't be loaded"
+    cause: the firewall's rules can't be loaded, so the service's ports would be open to every host
+    help: >-
+      Correct the error at the end of that line: install the package `nftables` if `nft` is missing, or run `mesosc apply`
+      if the firewall's files have drifted. Then run `mesosc start`. The next lines of the log show how to start without
+      the firewall in an emergency
+
   - text: Start request repeated too quickly
     cause: the service has failed several times in a row, so systemd has stopped restarting it
     help: Correct the first error in its log, which `mesosc status --ssh` shows, and run `mesosc start`

@@ -50,6 +50,7 @@ manualScenario("the manual: rollouts and the firewall", {}, async (reader) => {
   expect((await terminal(connect)).exit).not.toBe(0);
   expect(await follow("docs/firewall.md#if-a-connection-is-blocked", onHost(hosts.z1))).toContain("counter");
   await run(connect);
+  await follow("docs/firewall.md#if-a-daemon-doesnt-start", onHost(hosts.z2));
 });
 
 manualScenario("the manual: maintenance and replacement", { hosts: 4 }, async (reader) => {

@@ -7,7 +7,7 @@ import { memoize } from "../../support/memoize.ts";
 import type { Origin } from "../model/cluster.ts";
 import { guardPath, normalizePath, stateDirectoriesOf, type StateDirectory } from "../model/state-directories.ts";
 import { render, type View } from "../targets/render.ts";
-import type { GuardSource } from "../targets/target.ts";
+import type { GuardSource, InitTarget } from "../targets/target.ts";
 import type { Installation } from "./installation.ts";
 import { libraryDraft } from "./library.ts";
 import { fillPath, prefixOf } from "./placeholders.ts";
@@ -27,7 +27,7 @@ interface Context {
 export function guardFiles(installation: Installation, service: Service, drafts: readonly Draft[]): Draft[] {
   if (service.stateDirectories === undefined) return [];
   const { member } = installation;
-  const { guard, start = "service {service} start" } = member.init;
+  const { guard } = member.init;
 
   function write(quoter: Quoter): string {
     quoter.addOrigin({ kind: "written", span: member.role.span });
@@ -36,7 +36,7 @@ export function guardFiles(installation: Installation, service: Service, drafts:
     return render(guard.values, {
       name: service.name,
       user: quoter.quote({ text: service.user }),
-      startCommand: quoter.quote({ text: start.replaceAll("{service}", service.name) }),
+      startCommand: quoter.quote({ text: startCommandOf(member.init, service.name) }),
       directories: directories.map((directory, index) => createDirectoryView(directory, index, context)),
       files: directories.flatMap((directory, index) => createFileViews(directory, index, context)),
       createsUser: service.createsUser === true,
@@ -48,6 +48,11 @@ export function guardFiles(installation: Installation, service: Service, drafts:
   // The path has no placeholders to fill.
   const metadata = draftMetadata(facts, member, service.name, (text) => text);
   return [createDraft(metadata, write), libraryDraft("guard.sh", readLibrary(guard), member, service.name)];
+}
+
+/** The command that a guard recommends after a refusal. */
+export function startCommandOf({ start = "service {service} start" }: InitTarget, service: string): string {
+  return start.replaceAll("{service}", service);
 }
 
 /** Cached, because `code` is a getter that reads the files on each access. */

@@ -4,6 +4,7 @@ import type { ServiceVariable } from "../targets/available-values.ts";
 import type { UnitSection } from "../targets/directives.ts";
 import { keystoreScriptPath } from "../model/tls/converted-keystore.ts";
 import { guardPath } from "../model/state-directories.ts";
+import { firewallGuardCommand } from "../record/firewall-rules.ts";
 import type { View } from "../targets/render.ts";
 import { templateLimitNames } from "../targets/service-limits.ts";
 import type { Platform, Reader } from "../targets/target.ts";
@@ -119,6 +120,7 @@ export function serviceView(
     directories: joinWords(service.directories.map(argument), quoting),
     logDirectories: joinWords((service.logDirectories ?? []).map(argument), quoting),
     guard: script === undefined ? "" : `/bin/sh ${argument(script)}`,
+    firewallGuard: firewallGuardCommand(service.name),
     requiredMounts: [...new Set(service.stateDirectories?.flatMap(requiredMount))].join(" "),
     preparesAsRoot: script !== undefined || service.directories.length > 0 || service.logDirectories !== undefined,
     after: service.after,

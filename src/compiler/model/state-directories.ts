@@ -68,8 +68,13 @@ export function guardPath(service: string): string {
   return `/etc/mesosc/${service}-guard.sh`;
 }
 
+/** Whether the command runs one of mesosc's scripts that precede a start, or tests whether the firewall's guard exists. */
 export function runsGuard(words: readonly string[]): boolean {
-  return /^\/bin\/sh \/etc\/mesosc\/[^\s/]+-(?:guard|keystore)\.sh(?: user)?$/.test(words.join(" "));
+  const command = words.join(" ");
+  return (
+    /^\/bin\/sh \/etc\/mesosc\/[^\s/]+-(?:guard|keystore)\.sh(?: user)?$/.test(command) ||
+    /^(?:\/bin\/sh -c )?\[ ! -e (\/etc\/mesosc\/[^\s/]+-guard\.sh) \](?: \|\| \/bin\/sh \1)?$/.test(command)
+  );
 }
 
 const systemDirectories = new Set(

@@ -24,6 +24,23 @@ export function firewallScriptPath(cluster: string): string {
   return `/etc/mesosc/${firewallName(cluster)}.sh`;
 }
 
+/**
+ * The script that prevents a service from starting without the table. The dot distinguishes it from the start guard of an
+ * instance such as `zookeeper-firewall`.
+ */
+export function firewallGuardPath(service: string): string {
+  return `/etc/mesosc/${service}.firewall-guard.sh`;
+}
+
+/**
+ * A line of shell code that is the same with and without a firewall, so that enabling or removing one changes no file of the
+ * service, and doesn't restart it.
+ */
+export function firewallGuardCommand(service: string): string {
+  const path = firewallGuardPath(service);
+  return `[ ! -e ${path} ] || /bin/sh ${path}`;
+}
+
 export function isFirewall({ name }: Pick<BundleRecord, "name">): boolean {
   return name.endsWith(firewallSuffix);
 }

@@ -58,6 +58,7 @@ const serviceVariables = [
   "directories",
   "logDirectories",
   "guard",
+  "firewallGuard",
   "requiredMounts",
   "preparesAsRoot",
   "after",

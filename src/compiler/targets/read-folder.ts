@@ -93,6 +93,8 @@ export function readTargetFolder(
       script: template("runtime/host/firewall/", "script.hbs"),
       unit: template("runtime/host/firewall/", "unit.hbs"),
       dropIn: template("runtime/host/firewall/", "drop-in.hbs"),
+      guard: template("runtime/host/firewall/", "guard.hbs"),
+      serviceDropIn: template("runtime/host/firewall/", "service-drop-in.hbs"),
       initScript: template("runtime/host/firewall/", "init-script.hbs"),
       job: template("runtime/host/firewall/", "job.hbs"),
     },

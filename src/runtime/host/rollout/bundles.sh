@@ -99,9 +99,14 @@ print_variable() {
   printf %s "${!1-}"
 }
 
-# Deactivates another version only if the new one doesn't take its place, as when a cron entry replaces a timer.
 deactivate_other() {
-  [ "$(stored_hook "$1" deactivate)" = "$deactivate" ] || run_stored_hook "$1" deactivate
+  takes_place_of "$1" || run_stored_hook "$1" deactivate
+}
+
+# Whether the new version takes the place of the one with the variables in file $1. A cron entry doesn't take that of a timer.
+# A firewall always does: deactivating it would open its ports, and delete the rollout's temporary rules.
+takes_place_of() {
+  [[ $service == *-firewall ]] || [ "$(stored_hook "$1" deactivate)" = "$deactivate" ]
 }
 
 commit_bundle() {
@@ -111,7 +116,7 @@ commit_bundle() {
 
 restore_bundle() {
   # The activation has failed, so a failure to undo it must not prevent the rollback.
-  if [ ! -e "$service.facts" ] || [ "$(stored_hook "$service.facts" deactivate)" != "$deactivate" ]; then run_hook "$deactivate"; fi
+  if [ ! -e "$service.facts" ] || ! takes_place_of "$service.facts"; then run_hook "$deactivate"; fi
   place "$work/former.tar" && run_stored_hook "$service.facts" activate && forget_delivery
 }
 

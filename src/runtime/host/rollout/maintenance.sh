@@ -97,8 +97,12 @@ shutdown_inhibitors() {
 }
 
 restart_service() {
-  local service=$1
+  local service=$1 guard=/etc/mesosc/$1.firewall-guard.sh problem
   open_under_lock
+  if [ -e "$guard" ] && ! problem=$(/bin/sh "$guard" 2>&1 9>&-); then
+    explain "$service was not restarted, because it couldn't start again:" "$problem"
+    exit 4
+  fi
   restart_as_deployed
 }
 

@@ -62,6 +62,7 @@ describe.skipIf(lacks("systemd")).each(["systemd", "sysv"])("init = %s", (init) 
     expect(started).toEqual(expect.arrayContaining([firewall, "c-firewall", ...services]));
     const own = output.split("-> Unit ").find((each) => each.startsWith("c-firewall.service:"));
     expect(own).toContain(`After: ${firewall}.service`);
+    expect(own).toContain("After: systemd-sysctl.service");
     for (const service of services) expect(own).toContain(`Before: ${service}.service`);
   });
 });

@@ -98,3 +98,24 @@ test.each([undefined, "update-service --add /etc/sv/{service}"])(
     });
   },
 );
+
+function filesOf(os: string, init: string, firewall: string): ReadonlyMap<string, string> {
+  const { checked } = analysisOf(`cluster c { os = ${os}  init = ${init}  firewall = ${firewall} }
+    node z at 10.0.0.1
+    ensemble main on z { packaging = tarball  version = 3.8.4 }
+    client app at 10.1.0.1 { zk = main/app }`);
+  const [node] = generate(checked as CheckedCluster).nodes();
+  return new Map(node?.files.map(({ path, content }) => [path, String(content)]));
+}
+
+test.each([
+  ["debian12", "[Service]\nExecStartPre=+/bin/sh"],
+  ["amazonlinux2", "[Service]\nPermissionsStartOnly=true\nExecStartPre=/bin/sh"],
+])("on %s, a drop-in runs the firewall guard as root", (os, lines) => {
+  expect(filesOf(os, "systemd", "nftables").get("/etc/systemd/system/zookeeper.service.d/c-firewall.conf")).toContain(lines);
+});
+
+test.each(["systemd", "sysv"])("with %s, a firewall only adds files", (init) => {
+  const without = Object.fromEntries(filesOf("debian12", init, "none"));
+  expect(Object.fromEntries(filesOf("debian12", init, "nftables"))).toMatchObject(without);
+});

@@ -1,0 +1,78 @@
+// The guards that keep services from starting without their firewall, with the real nft in private network namespaces.
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { mesosc } from "../../../helpers/cli.ts";
+import { temporaryFolder } from "../../../helpers/folder.ts";
+import { aService, definition } from "../../../helpers/init.ts";
+import { lacks } from "../../../helpers/needs.ts";
+import { readJob } from "../../../helpers/upstart/job.ts";
+import { printedBy } from "../../runtime/rollout/host-scripts.ts";
+
+const cluster = (name: string, roles: string): string => `cluster ${name} { os = debian12  firewall = nftables }
+node n at 10.0.0.1
+ensemble main on n
+${roles}
+client app at 10.0.0.9 { zk = main/app }`;
+
+const clusters = {
+  mesos: cluster("a", "masters on n\nagents on n"),
+  plain: cluster("a", ""),
+  renamed: cluster("b", ""),
+};
+
+const prelude = String.raw`
+export holder=me
+mkdir -p /var/lib/mesosc; echo me >/var/lib/mesosc/rollout
+run() { output=$1; shift; bash /given/$output/n/.services/bundle@*-firewall.sh "$@"; }
+guards() { ls /etc/mesosc /etc/systemd/system/*.service.d | grep -e firewall-guard -e firewall.conf; }
+run mesos deliver 'a 1'
+`;
+
+describe.skipIf(lacks("namespaces", "iproute2", "nft"))("the firewall guard", () => {
+  const folder = temporaryFolder({}, afterAll);
+
+  beforeAll(async () => {
+    for (const [name, source] of Object.entries(clusters)) {
+      writeFileSync(join(folder, `${name}.mesos`), source);
+      const outcome = await mesosc(["compile", `${name}.mesos`, "--format", "ansible", "--output", name], { folder });
+      if (outcome.exitCode !== 0) throw new Error(JSON.stringify(outcome));
+    }
+    const job = definition("upstart", "ubuntu14.04", aService({ name: "zookeeper" }));
+    writeFileSync(join(folder, "pre-start"), readJob("1.12", job).script("pre-start") ?? "");
+  });
+
+  test.each([
+    [
+      "loads the table once if services start at the same time",
+      `nft flush ruleset
+for guard in /etc/mesosc/*.firewall-guard.sh{,,,,,}; do { sh $guard || echo failed; } & done | cut -d , -f 1
+sh /etc/mesosc/a-firewall.sh verify && echo verified`,
+      "mesosc: loaded the table mesosc-a verified",
+    ],
+    [
+      "fails the pre-start script of an upstart job, until the firewall is removed",
+      `start() { sh -e /given/pre-start 2>&1 | grep -o 'not starting zookeeper'; echo $PIPESTATUS; }
+start; rm /etc/mesosc/a-firewall.sh; start; run mesos remove_bundle bundle@a-firewall; start`,
+      "0 not starting zookeeper 1 0",
+    ],
+    [
+      "leaves with its service",
+      "run plain deliver 'a 1'; guards",
+      "zookeeper.firewall-guard.sh a-firewall.conf a-firewall.conf",
+    ],
+    [
+      "stays if its service has moved to another cluster's firewall",
+      "run renamed deliver 'b 1' >/dev/null; run mesos remove_bundle bundle@a-firewall; guards",
+      "zookeeper.firewall-guard.sh b-firewall.conf b-firewall.conf",
+    ],
+    [
+      "is added to a firewall that has other commands without deactivating that",
+      `echo "deactivate='echo deactivated >/log'" >>/var/lib/mesosc/bundle@a-firewall.facts
+: >/log; run plain deliver 'a 1'; cat /log`,
+      "",
+    ],
+  ])("%s", async (_, steps, output) => {
+    expect((await printedBy(prelude + steps, folder)).replaceAll("\n", " ")).toBe(output);
+  });
+});
