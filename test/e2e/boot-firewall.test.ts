@@ -18,6 +18,7 @@ const packages = lacks(...bootedHosts, "java", "zookeeper", "openssh", "python3"
   : sysvinitPackages();
 
 const refusal = "mesosc: not starting zookeeper: its firewall rules can't be loaded:";
+const startAnyway = "start --yes --set ignore_preflight=software-missing";
 const [hideNft, restoreNft] = ["mv /usr/sbin/nft /root/", "mv /root/nft /usr/sbin/"];
 
 describe.skipIf(packages === undefined).each(["systemd", "sysv"])("a firewall with init = %s", (init) => {
@@ -26,10 +27,11 @@ describe.skipIf(packages === undefined).each(["systemd", "sysv"])("a firewall wi
   let lab: Lab;
   let node: Node;
 
-  function write(settings: string): void {
+  function write(settings: string, options = ""): void {
     const source = `cluster prod { os = debian12  init = ${init}  ${settings} }
 node zk1 at 10.75.0.1
 ensemble main on zk1 {
+  ${options}
   jvm { heap = 128MB  options = ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"] }
   service { restart_delay = 1s  ${isSystemd ? "hardening = true" : ""} }
 }
@@ -41,6 +43,7 @@ client operators at 10.75.0.254 { uses = [main] }
   async function mesosc(command: string, succeeds = true): Promise<string> {
     const line = `mesosc ${command} --ssh-config ssh_config; echo "exit code $?"`;
     const output = await runInBash(line, { folder, enter: lab.enter });
+    (await import("node:fs")).appendFileSync("/tmp/wt/closed-e2e.log", `\n$ ${init} ${command}\n${output}`); // TMP
     expect(output.endsWith("exit code 0\n"), output).toBe(succeeds);
     return unwrapped(output);
   }
@@ -76,10 +79,21 @@ client operators at 10.75.0.254 { uses = [main] }
     expect(await daemon()).toBe(before);
   });
 
+  it("keeps a rollout from stopping a daemon that couldn't start again", async () => {
+    const before = await daemon();
+    await shell(`${hideNft}; printf '#!/bin/sh\\necho Protocol not supported >&2; exit 1' >/usr/sbin/nft; chmod +x /usr/sbin/nft`);
+    write("firewall = nftables", "maxClientCnxns = 99");
+    expect(await mesosc("apply --yes --allow downtime", false)).toContain("Protocol not supported");
+    expect(await daemon()).toBe(before);
+    await shell(restoreNft);
+    write("firewall = nftables");
+    await mesosc("apply --yes");
+  });
+
   it("keeps `mesosc restart` from stopping a daemon that couldn't start again", async () => {
     const before = await daemon();
     await shell("echo invalid >>/etc/mesosc/prod-firewall.nft");
-    expect(await mesosc("restart zookeeper --yes", false)).toContain(`${refusal} /etc/mesosc/prod-firewall.nft`);
+    expect(await mesosc("restart zookeeper --yes --allow downtime", false)).toContain(`${refusal} /etc/mesosc/prod-firewall.nft`);
     expect(await daemon()).toBe(before);
   });
 
@@ -100,13 +114,14 @@ client operators at 10.75.0.254 { uses = [main] }
     expect(await log()).toContain(`${refusal} nft is missing`);
     expect(await node.run("service", "zookeeper", "restart")).toMatchObject({ status: 1 });
     expect(await mesosc("status --ssh", false)).toMatch(/nft is missing[^]*cause +the firewall's rules can't be loaded/);
-    expect(await mesosc("start --yes", false)).toContain(`${refusal} nft is missing`);
+    expect(await mesosc("start --yes", false)).toContain("the firewall needs nft, which is not installed");
+    expect(await mesosc(startAnyway, false)).toContain(`${refusal} nft is missing`);
     expect(await daemon()).toBe("");
   });
 
   it("allows the emergency start that the log recommends, until a rollout restores the guard", async () => {
     await shell(/(?<=without the firewall, run as root: ).*/.exec(await log())?.[0] ?? "");
-    await mesosc("start --yes");
+    await mesosc(startAnyway);
     expect(await mesosc("status --ssh", false)).toContain("/etc/mesosc/zookeeper.firewall-guard.sh is missing");
     await shell(restoreNft);
     await mesosc("apply --yes");

@@ -16,7 +16,7 @@ ${roles}
 client app at 10.0.0.9 { zk = main/app }`;
 
 const clusters = {
-  mesos: cluster("a", "masters on n\nagents on n"),
+  mesos: cluster("a", "masters on n\nagents on n\nclient operators at 10.0.0.8 { uses = [masters] }"),
   plain: cluster("a", ""),
   renamed: cluster("b", ""),
 };
