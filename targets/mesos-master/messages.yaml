@@ -1560,7 +1560,7 @@ messages:
     help: Correct the first error in its log, which `mesosc status --ssh` shows, and run `mesosc start`
 
   - text: "mesosc: not starting …"
-    cause: the start guard has refused the start, to protect the data
+    cause: a guard has refused the start, to protect the data or the ports
     help: The following lines of the log have the remedy
 
   - text: Failed to shutdown socket with fd …

@@ -43,7 +43,6 @@ client operators at 10.75.0.254 { uses = [main] }
   async function mesosc(command: string, succeeds = true): Promise<string> {
     const line = `mesosc ${command} --ssh-config ssh_config; echo "exit code $?"`;
     const output = await runInBash(line, { folder, enter: lab.enter });
-    (await import("node:fs")).appendFileSync("/tmp/wt/closed-e2e.log", `\n$ ${init} ${command}\n${output}`); // TMP
     expect(output.endsWith("exit code 0\n"), output).toBe(succeeds);
     return unwrapped(output);
   }

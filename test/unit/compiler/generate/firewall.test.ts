@@ -1,4 +1,4 @@
-// The size of a node's nftables table, and the files that load it with a custom init system.
+// The size of a node's nftables table, the files that load it with a custom init system, and the services' guards.
 import { expect, test } from "vitest";
 import { messageOf } from "../../../../src/compiler/diagnostics/describe.ts";
 import { generate } from "../../../../src/compiler/generate/generate.ts";
@@ -6,6 +6,8 @@ import type { CheckedCluster } from "../../../../src/compiler/model/cluster.ts";
 import type { Platform } from "../../../../src/compiler/targets/facts/platform-facts.ts";
 import type { InitTarget } from "../../../../src/compiler/targets/target.ts";
 import { linkedBuiltinTargets } from "../../../../src/compiler/workspace/workspace.ts";
+import { unhandledSettings } from "../../../../src/readers/hosts/init/unit-settings.ts";
+import { parseUnit } from "../../../../src/readers/hosts/syntax/unit.ts";
 import { analysisOf } from "../../../helpers/analyze.ts";
 
 test.each([
@@ -111,8 +113,10 @@ function filesOf(os: string, init: string, firewall: string): ReadonlyMap<string
 test.each([
   ["debian12", "[Service]\nExecStartPre=+/bin/sh"],
   ["amazonlinux2", "[Service]\nPermissionsStartOnly=true\nExecStartPre=/bin/sh"],
-])("on %s, a drop-in runs the firewall guard as root", (os, lines) => {
-  expect(filesOf(os, "systemd", "nftables").get("/etc/systemd/system/zookeeper.service.d/c-firewall.conf")).toContain(lines);
+])("on %s, a drop-in runs the firewall guard as root, and import doesn't report it", (os, lines) => {
+  const dropIn = filesOf(os, "systemd", "nftables").get("/etc/systemd/system/zookeeper.service.d/c-firewall.conf") ?? "";
+  expect(dropIn).toContain(lines);
+  expect(unhandledSettings(parseUnit(dropIn), { user: "zookeeper", enabled: [] })).toEqual([]);
 });
 
 test.each(["systemd", "sysv"])("with %s, a firewall only adds files", (init) => {
