@@ -80,7 +80,9 @@ client operators at 10.75.0.254 { uses = [main] }
 
   it("keeps a rollout from stopping a daemon that couldn't start again", async () => {
     const before = await daemon();
-    await shell(`${hideNft}; printf '#!/bin/sh\\necho Protocol not supported >&2; exit 1' >/usr/sbin/nft; chmod +x /usr/sbin/nft`);
+    await shell(
+      `${hideNft}; printf '#!/bin/sh\\necho Protocol not supported >&2; exit 1' >/usr/sbin/nft; chmod +x /usr/sbin/nft`,
+    );
     write("firewall = nftables", "maxClientCnxns = 99");
     expect(await mesosc("apply --yes --allow downtime", false)).toContain("Protocol not supported");
     expect(await daemon()).toBe(before);
@@ -92,7 +94,9 @@ client operators at 10.75.0.254 { uses = [main] }
   it("keeps `mesosc restart` from stopping a daemon that couldn't start again", async () => {
     const before = await daemon();
     await shell("echo invalid >>/etc/mesosc/prod-firewall.nft");
-    expect(await mesosc("restart zookeeper --yes --allow downtime", false)).toContain(`${refusal} /etc/mesosc/prod-firewall.nft`);
+    expect(await mesosc("restart zookeeper --yes --allow downtime", false)).toContain(
+      `${refusal} /etc/mesosc/prod-firewall.nft`,
+    );
     expect(await daemon()).toBe(before);
   });
 
@@ -112,7 +116,9 @@ client operators at 10.75.0.254 { uses = [main] }
     await serveSsh(folder, [node]);
     expect(await log()).toContain(`${refusal} nft is missing`);
     expect(await node.run("service", "zookeeper", "restart")).toMatchObject({ status: 1 });
-    expect(await mesosc("status --ssh", false)).toMatch(/nft is missing[^]*cause +the firewall's rules can't be loaded/);
+    expect(await mesosc("status --ssh", false)).toMatch(
+      /nft is missing[^]*cause +the firewall's rules can't be loaded/,
+    );
     expect(await mesosc("start --yes", false)).toContain("the firewall needs nft, which is not installed");
     expect(await mesosc(startAnyway, false)).toContain(`${refusal} nft is missing`);
     expect(await daemon()).toBe("");

@@ -4,7 +4,13 @@ import { firstOfEach } from "../../support/group-by.ts";
 import type { Member } from "../model/cluster.ts";
 import { ownPortsOn } from "../model/network/connections.ts";
 import { firewallLoaderOf } from "../model/network/firewall-loader.ts";
-import { firewallGuardCommand, firewallGuardPath, firewallName, firewallScriptPath, firewallSuffix } from "../record/firewall-rules.ts";
+import {
+  firewallGuardCommand,
+  firewallGuardPath,
+  firewallName,
+  firewallScriptPath,
+  firewallSuffix,
+} from "../record/firewall-rules.ts";
 import { render, type View } from "../targets/render.ts";
 import type { Template } from "../targets/target.ts";
 import type { BundleDraft, BundleFile } from "./bundle-draft.ts";
@@ -20,7 +26,12 @@ type Names = Readonly<
 >;
 
 /** `values` are those that the template needs in addition to the names. */
-type CreateFile = (path: string, template: Template, mode?: number, values?: Readonly<Record<string, View>>) => BundleFile;
+type CreateFile = (
+  path: string,
+  template: Template,
+  mode?: number,
+  values?: Readonly<Record<string, View>>,
+) => BundleFile;
 
 /**
  * The file with the rules that apply only during a rollout, in addition to the node's own. src/runtime/host/rollout/firewall.sh

@@ -396,7 +396,9 @@ export interface LogSource {
 }
 
 /** The templates of the nftables table, and of the files that load it: targets/runtime/host/firewall. */
-export type FirewallSource = Readonly<Record<"table" | "script" | "unit" | "dropIn" | "guard" | "serviceDropIn" | "initScript" | "job", Template>>;
+export type FirewallSource = Readonly<
+  Record<"table" | "script" | "unit" | "dropIn" | "guard" | "serviceDropIn" | "initScript" | "job", Template>
+>;
 
 /** The source of the backup script, and of the files that schedule it: targets/runtime/host/backup. */
 export interface BackupSource {

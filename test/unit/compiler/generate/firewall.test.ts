@@ -114,7 +114,8 @@ test.each([
   ["debian12", "[Service]\nExecStartPre=+/bin/sh"],
   ["amazonlinux2", "[Service]\nPermissionsStartOnly=true\nExecStartPre=/bin/sh"],
 ])("on %s, a drop-in runs the firewall guard as root, and import doesn't report it", (os, lines) => {
-  const dropIn = filesOf(os, "systemd", "nftables").get("/etc/systemd/system/zookeeper.service.d/c-firewall.conf") ?? "";
+  const dropIn =
+    filesOf(os, "systemd", "nftables").get("/etc/systemd/system/zookeeper.service.d/c-firewall.conf") ?? "";
   expect(dropIn).toContain(lines);
   expect(unhandledSettings(parseUnit(dropIn), { user: "zookeeper", enabled: [] })).toEqual([]);
 });
