@@ -21,7 +21,16 @@ function raw(manifest: object, ...options: readonly string[]): RawTarget {
 const empty = { name: "service.hbs", text: "" };
 const guard = { values: empty, code: "" };
 const backup = { values: empty, service: empty, timer: empty, cron: empty, code: "" };
-const firewall = { table: empty, script: empty, unit: empty, dropIn: empty, initScript: empty, job: empty };
+const firewall = {
+  table: empty,
+  script: empty,
+  unit: empty,
+  dropIn: empty,
+  guard: empty,
+  serviceDropIn: empty,
+  initScript: empty,
+  job: empty,
+};
 
 function link(target: RawTarget): ReturnType<typeof linkTargets> {
   return linkTargets({
