@@ -76,7 +76,7 @@ test.each([
 });
 
 function messagesAbout(address: string, roles: string): readonly string[] {
-  const settings = settingsWith("firewall-missing");
+  const settings = settingsWith("firewall-missing", "tasks-unrestricted");
   return diagnosticsOf(`${head}\nnode dev at ${address}\n${roles}`, { settings })
     .filter(({ code }) => /^(?:firewall|tasks|address|ip)-/.test(code.code))
     .map((diagnostic) => describe(diagnostic).message);
