@@ -49,7 +49,7 @@ export function printPortAdvice({ ports }: PortsJson, hasClients: boolean): stri
     .map(({ destination, setting, purpose }) =>
       setting === "resources"
         ? `The task ports of ${destination} are unknown. To list them, write \`resources\` in the cluster file.`
-        : `The port of ${destination} for ${purpose} changes at every start. For a fixed port, set \`${setting}\` in the role's \`${setting.includes(".") ? "jvm { options }" : "environment"}\`.`,
+        : `The port of ${destination} for ${purpose} changes at every start. For a fixed port, ${fixedPortAdvice(setting)}.`,
     );
   if (ports.some(({ firstPort, sources }) => firstPort === null && sources.length === 0))
     notes.push(
@@ -57,6 +57,13 @@ export function printPortAdvice({ ports }: PortsJson, hasClients: boolean): stri
     );
   if (!hasClients) notes.push("The cluster file declares no clients; see `mesosc explain client`.");
   return [...new Set(notes)].map((note) => `\n${wrapText(escapeControls(note))}\n`).join("");
+}
+
+function fixedPortAdvice(setting: string): string {
+  const isJavaProperty = setting.includes(".");
+  return isJavaProperty
+    ? `add \`-D${setting}=PORT\` to its JVM options`
+    : `set \`${setting}\` in the role's \`environment\``;
 }
 
 const csvHeader = [

@@ -196,6 +196,15 @@ connected; echo flushed; nft flush ruleset; connected; ln -s /bin/false /usr/loc
       "flushed 0885 0A000009 0885 FD000000000000000000000000000009 unknown",
     ],
     [
+      "doesn't list an outgoing connection, even if a local listener has the same port",
+      `hold='import socket, sys, time; held = eval(sys.argv[1]); print(flush=True); time.sleep(600)'
+read -r < <(exec nsenter --net=/proc/$COPROC_PID/ns/net python3 -c "$hold" 'socket.create_server(("", 80))'); server=$!
+own='socket.create_server(("127.0.0.1", 45000)), socket.create_connection(("10.0.0.9", 80), None, ("10.0.0.1", 45000))'
+read -r < <(exec python3 -c "$hold" "$own"); client=$!; nft flush ruleset
+eval "bash /node.sh gather $(grep -o 'bundle@.*' /given/a/n/.services/gather)" | grep '^connect'; kill $server $client`,
+      "connects-from 0A000001",
+    ],
+    [
       "keeps its table if rules are invalid",
       `open invalid >/dev/null; echo $?; state
 echo invalid >>/etc/mesosc/a-firewall.nft; /etc/mesosc/a-firewall.sh load 2>/dev/null; echo $?; try 10.0.0.20 2181`,
