@@ -9,8 +9,8 @@ const forms = {
   JAVA_TOOL_OPTIONS: (words: readonly string[]) => `environment { JAVA_TOOL_OPTIONS = "${words.join(" ")}" }`,
 };
 
-function resultOf(settings: string, environment: Record<string, string>) {
-  const source = `cluster c { os = debian12  firewall = nftables }
+function resultOf(settings: string, environment: Record<string, string>, firewall = "nftables") {
+  const source = `cluster c { os = debian12  firewall = ${firewall} }
 let p = secret("env:P")
 node z[1..3] at 10.0.0.[1..3]
 client app at 10.1.0.0/24 { zk = main/app }
@@ -48,7 +48,7 @@ test("a property with a secret or a different value isn't taken for an enabled o
 });
 
 test("a property that a secret may set isn't reported as missing", () => {
-  const codesWith = (...words: string[]) => resultOf(forms.options([`${jmx}.port=9010`, ...words]), {}).codes;
+  const codesWith = (...words: string[]) => resultOf(forms.options([`${jmx}.port=9010`, ...words]), {}, "none").codes;
   expect(codesWith("-Da=${p}")).toContain("firewall-jmx");
   expect(codesWith("${p}")).not.toContain("firewall-jmx");
   expect(codesWith(`${jmx}.rmi.port=\${p}`)).not.toContain("firewall-jmx");
