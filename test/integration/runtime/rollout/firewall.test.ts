@@ -15,10 +15,10 @@ ensemble main on n
 masters on n
 agents on n
 client app at 10.0.0.8/29, 10.0.0.9, "fd00::9" { uses = [main, masters, tasks]  zk = main/app }`,
-  "b.mesos": `cluster b { os = debian12  firewall = nftables }
+  "b.mesos": `cluster b { os = debian12  firewall = nftables  versions { marathon = 1.11.24 } }
 node n at 10.0.0.1
-ensemble main on n { clientPort = 2182  init = sysv }
-client app at 10.0.0.20 { zk = main/app }`,
+framework marathon on n { master = "zk://10.0.0.5:2181/mesos"  zk = "zk://10.0.0.5:2181/marathon"  http_port = 2182  init = sysv }
+client app at 10.0.0.20 { uses = [marathon] }`,
   "c.mesos": `cluster c { os = debian12  firewall = nftables }
 node n at 10.0.0.1
 ensemble main on n { clientPort = 40181  environment { JMXPORT = 9010 } }
