@@ -66,7 +66,6 @@ export const fixExceptions: Readonly<Record<string, readonly FixException[]>> = 
   ],
 
   "only the user has the credentials or the certificate": [
-    "authentication-incomplete",
     "certificate-address",
     "client-authentication",
     "credentials-missing",

@@ -14,7 +14,7 @@ export interface Run {
 
 /**
  * The severities in the mesosc.json above all temporary directories. Like `offByDefault` in analyze.ts, they let a test omit `os`,
- * `firewall` and the versions. `strictFolder` in folder.ts creates a directory to which they don't apply.
+ * `firewall`, `peer_users` and the versions. `strictFolder` in folder.ts creates a directory to which they don't apply.
  */
 export const withoutStatements: ReadonlyMap<string, "off"> = new Map([
   ["authentication-incomplete", "off"],

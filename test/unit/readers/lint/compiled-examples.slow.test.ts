@@ -8,17 +8,24 @@ import { analysisOf } from "../../../helpers/analyze.ts";
 import { compiledFiles } from "../../../helpers/compiled-files.ts";
 import { goldenCaseInputs, type CorpusEntry } from "../../../helpers/corpus.ts";
 import { examples } from "../../../helpers/examples.ts";
-import { checkFiles } from "../../../helpers/daemon-files.ts";
+import { checkFiles, type Files } from "../../../helpers/daemon-files.ts";
 
 type Found = DiagnosticsJson["diagnostics"];
 
 /** The diagnostics of the generated files, and the codes of the cluster file. */
-async function check({ files, given }: CorpusEntry, isStated: boolean): Promise<{ found: Found; codes: Set<string> }> {
+async function check(
+  { files, given }: CorpusEntry,
+  isStated: boolean,
+  more: Files = {},
+): Promise<{ found: Found; codes: Set<string> }> {
   const analysis = analysisOf(files, given);
   const compiled = compiledFiles(analysis);
   const codes = new Set([...analysis.diagnostics, ...analysis.allowed].map(({ code }) => code.code));
   if (compiled === undefined) return { found: [], codes };
-  const { diagnostics } = await checkFiles(compiled.files, isStated ? ["--as", compiled.stated, "."] : ["."]);
+  const { diagnostics } = await checkFiles(
+    { ...compiled.files, ...more },
+    isStated ? ["--as", compiled.stated, "."] : ["."],
+  );
   return { found: diagnostics, codes };
 }
 
@@ -41,8 +48,13 @@ const applicable = examples.flatMap(({ code: { code: name, existingFiles }, kind
 const bad = applicable.filter(({ kind }) => kind === "bad");
 const good = applicable.filter(({ kind }) => kind === "good");
 
+/** Replaces the tests' mesosc.json, which turns some codes off. */
+const allCodes = { "mesosc.json": "{}" };
+
 test.each(bad)("$name is reported in the existing files of its example", async (entry) => {
-  const found = entry.example ? (await checkFiles(entry.example)).diagnostics : (await check(entry, true)).found;
+  const found = entry.example
+    ? (await checkFiles(entry.example)).diagnostics
+    : (await check(entry, true, allCodes)).found;
   expect.soft(found.map(({ code }) => code)).toContain(entry.name);
   expect(inLanguage(found)).toEqual([]);
 });
