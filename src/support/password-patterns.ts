@@ -31,9 +31,8 @@ const options = String.raw`(?: -[^\s;&|]{1,99}(?: [^\s;&|-][^\s;&|]{0,99})?){0,9
 export const forms: readonly RegExp[] = [
   // In `docker://zookeeper:3.9@sha256:…`, a tag precedes the `@`.
   /(:\/\/)([^\s/:"',]*:(?!\d+[?#])[^\s/"]*)(?=@(?!sha\d+:))/g,
-  // A reference to an ensemble. Outside a cluster file, only a path distinguishes it from a value such as `sasl:kafka@REALM`.
-  /((?:^|\b(?:zk|master|let [\w.-]{1,200}) *= *)"[^\s/:"]{1,64}:)(?!\/\/)([^\n"]{1,200})(?=@[\w.-]+[/"])/g,
-  /((?<![^"])[\w.-]{1,64}:)([^\s/"][^\s"]{0,200})(?=@[\w.-]+\/[\w./${}-]*(?![^"]))/g,
+  // A reference to an ensemble in the source of a cluster file. The quotes distinguish it from a value such as `team:ops@dc1/row2`.
+  /((?:^|\b(?:zk|master|let [\w.-]{1,200}) *= *)"[^\s/:"]{1,64}:)(?!\/\/)((?:[^\n"\\]|\\.){1,200})(?=@[\w.${}-]+[/"])/g,
   // A user in a JAAS file. `USER_NAME` is only a variable.
   new RegExp(String.raw`((?<![\w.-])user_[\w.@-]{1,200} ?= ?)(${doubleQuoted})`, "g"),
   ...[

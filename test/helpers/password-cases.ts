@@ -14,7 +14,7 @@ export const certainPasswords: readonly string[] = [
 
 export const suspectedPasswords: readonly string[] = [
   'zk = "mesos:«x@y,z»@main"',
-  "mesos:«hunter2»@main/mesos",
+  'let url = "mesos:«x\\"y»@${name}/mesos"',
   String.raw`  user_kafka="«x\"y»";`,
   "-Djmxremote.pwd=«x» -Dsmtp.userPass=«y»",
   "-Djavax.net.ssl.trustStorePassword=«admin»",
@@ -35,6 +35,8 @@ export const suspectedPasswords: readonly string[] = [
 
 export const harmlessTexts: readonly string[] = [
   "systemctl --no-ask-password start x",
+  "team:ops1@dc1/row2",
+  'OWNER="team:ops1@dc1/row2" SASL="sasl:kafka@REALM" IMAGE="repo:v1@sha256:c0ffee" REMOTE="git@host:a/b"',
   "docker run -u nobody:nogroup --user 1000:1000 curlimages/curl",
   "upload --credentials creds.json --token @token.txt --secret ~/.secret --password %d/db",
   "--credentials=file:///etc/mesos/credentials",

@@ -270,8 +270,8 @@ const assignment = /(?<![\w.-])([\w.-]{1,200})[^\w"]?= ?(?:\\?["'])?(?=([^\s"'\\
 const logins: readonly RegExp[] = [
   // `zk:/user:password@host`, a missing colon, or a password with a slash or a space.
   /((?<![\w.-])[\w.-]{1,64}:|\bzk:\/\/)(?<!\b(?:env|file):)(?![/ ])([^"@:,\n]{1,200})(?=@(?!sha\d+:))/g,
-  // A reference to an ensemble, whose password can contain any punctuation.
-  /(\b(?:zk|master) {0,99}= {0,99}"?[\w.-]{0,64}:)(?!\/\/)([^"\n]{1,200})(?=@)/g,
+  // A reference to an ensemble. Its password can contain any punctuation, and a variable can supply the user too.
+  /(\b(?:zk|master) {0,99}= {0,99}(?:"?[\w.-]{0,64}:(?!\/\/)|"(?=\$)))([^"\n]{1,200})(?=@)/g,
   // A missing `@`.
   /(\bzk:\/\/[\w.-]{1,64}:)(?!\d+\W)([^"@:,/\s]{1,200})(?=:\d)/g,
 ];

@@ -116,6 +116,7 @@ test.each([
   'zk = "plugh@main"',
   "zk = u:plugh@main/mesos",
   'zkk = "u:plugh@main/mesos"',
+  'zk = "${node.name}:plugh@main/mesos"  zk = main',
 ])("`check` doesn't print the password in %s", async (setting) => {
   const input = completeCluster(`masters on m* { ${setting}  quorum = 1 }`);
   for (const format of ["text", "json"]) {
@@ -123,6 +124,13 @@ test.each([
     expect(results).toContain("error");
     expect(results).not.toMatch(/plugh|xy/);
   }
+});
+
+test("`check` doesn't print the variable that has the user and the password", async () => {
+  const input = completeCluster('let unused = 1  let a = "u:plugh"\nmasters on m* { zk = "${a}@main/mesos" }');
+  const { results } = await mesosc(["check", "-"], { input });
+  expect(results).toContain("let unused");
+  expect(results).not.toContain("plugh");
 });
 
 test("in existing files, a wrong path isn't located in the name of the file that has the URL", async () => {

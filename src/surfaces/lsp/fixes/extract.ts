@@ -6,7 +6,7 @@ import type { Syntax } from "../../../compiler/syntax/syntax.ts";
 import { syntaxAt } from "../../../compiler/syntax/walk.ts";
 import { isUnset } from "../../../compiler/syntax/literal-value.ts";
 import { isWithin, partOf, spanText, type Span } from "../../../compiler/text/source.ts";
-import { findPasswords } from "../../../support/plain-passwords.ts";
+import { findPasswords, hasPassword } from "../../../support/plain-passwords.ts";
 import { surroundingsOf } from "../block-context.ts";
 import { sameSpan } from "../name-at.ts";
 import type { AnalyzedFile } from "../session.ts";
@@ -55,15 +55,16 @@ export function useSecret({ code, span, data }: Diagnostic, files: readonly Anal
   const title = `Replace the password with \`${call}\``;
   if (advice !== "interpolate") return { title, edits: [{ span, text: call }] };
 
-  const inner = withoutQuotes(span);
-  const [password, other] = findPasswords(spanText(inner), key);
+  // A reference to an ensemble is only recognized with its quotes.
+  const searched = hasPassword(textOf(literal), key) ? withoutQuotes(span) : span;
+  const [password, other] = findPasswords(spanText(searched), key);
   if (literal.kind !== "string" || password === undefined || other !== undefined) return undefined;
   // A secret is inserted as it is, so an escape sequence would change its meaning.
   if (/\\|\$\{/.test(password.text)) return undefined;
   const name = unusedVariable(stem.toLowerCase(), files);
   // In a URL, the finding includes the user name.
-  const userLength = spanText(inner).endsWith("://", password.start) ? password.text.indexOf(":") + 1 : 0;
-  const use = { span: partOf(inner, password.start + userLength, password.end), text: `\${${name}}` };
+  const userLength = spanText(searched).endsWith("://", password.start) ? password.text.indexOf(":") + 1 : 0;
+  const use = { span: partOf(searched, password.start + userLength, password.end), text: `\${${name}}` };
   return { title, edits: [letAbove(declaration, name, call, first.analysis), use] };
 }
 

@@ -87,6 +87,8 @@ test.each([
   ['users { a = secret("env:B_PASSWORD")  b = "hun|ter2" }', 'b = secret("env:B_PASSWORD_2")'],
   ['environment { API_TOKEN = "c0f|fee42" }', 'API_TOKEN = secret("env:API_TOKEN")'],
   ['environment { DB = "pg://app:hun|ter2@db" }', 'DB = "pg://app:${db_password}@db"'],
+  ['}\nmasters on z* { zk = "mesos:hun|ter2@main"', 'zk = "mesos:${zk_password}@main"'],
+  ['}\nmasters on z* { zk = "mesos:hun|ter2@main/mesos"', 'zk = "mesos:${zk_password}@main/mesos"'],
   ['}\nmasters on z* { credentials = [{ principal: web, secret: "hun|ter2" }]', 'secret("env:WEB_PASSWORD")'],
 ])("replaces a password: %s", async (setting, expected) => {
   expect(await apply(`ensemble main on z* { ${setting} }`, "Replace the password")).toContain(expected);

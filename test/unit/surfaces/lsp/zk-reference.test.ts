@@ -1,6 +1,7 @@
 // The ensemble in a reference with credentials is a name like any other.
 import { expect, test } from "vitest";
 import type { MarkupContent } from "vscode-languageserver";
+import { definition } from "../../../../src/surfaces/lsp/requests/definition.ts";
 import { hover } from "../../../../src/surfaces/lsp/requests/hover.ts";
 import { rename } from "../../../../src/surfaces/lsp/requests/rename.ts";
 import { accept, edited, labelsAt } from "./accept.ts";
@@ -31,6 +32,13 @@ test("hover describes the ensemble and the path as for a plain reference", async
   expect(await hoverAt(withPassword, 'main/mesos" }', 7)).toContain(
     "`10.0.0.1:2181,10.0.0.2:2181,10.0.0.3:2181/mesos`",
   );
+});
+
+test("the definition of the name is the ensemble", async () => {
+  const text = cluster('"main:${pw}@main/mesos"');
+  const session = openTexts(text);
+  const at = { textDocument: { uri: session.uri() }, position: placeOf(text, "}@main", 3) };
+  expect(JSON.stringify(await definition.answer(at, session))).toContain(JSON.stringify(placeOf(text, "main on", 0)));
 });
 
 test("hover masks a literal password", async () => {
