@@ -47,6 +47,13 @@ export function credentialsSpan(value: Span): Span | undefined {
   return end < start || /^(?:\/|\w+\()/.test(source.slice(start)) ? undefined : partOf(value, start, end);
 }
 
+/** Where the source of a value has `text` after its credentials. Undefined if a variable supplies that text. */
+export function spanAfterCredentials(value: Span, text: string): Span | undefined {
+  const start = spanText(value).lastIndexOf("@") + 1;
+  const isWritten = start > 0 && text !== "" && spanText(value).startsWith(text, start);
+  return isWritten ? partOf(value, start, start + text.length) : undefined;
+}
+
 /** `mesos:${password}`, `${user}:${password}` or `${login}`. */
 const withoutLiteralPassword = /^(?:(?:[\w.@-]+|\$\{[\w.-]+\}):)?\$\{[\w.-]+\}$/;
 

@@ -4,11 +4,10 @@ import { emptyValue, withheld, wrongType, zkMalformed, type ZkFault } from "../c
 import { partSpan, plainText, type Datum } from "../datum.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { isKnown, joinTexts, revealOutline, Secret, type Text } from "../../../support/secret.ts";
-import { partOf, spanText } from "../../text/source.ts";
 import type { Option } from "../option.ts";
 import type { HostPort, Value } from "../value.ts";
 import type { Report, ValueType } from "../value-type.ts";
-import { publicEnd, publicStart, showCredentials } from "../zk-reference.ts";
+import { publicEnd, publicStart, showCredentials, spanAfterCredentials } from "../zk-reference.ts";
 import { hasSlashInPassword, splitZkUrl } from "../zk-url.ts";
 import { isPrintable, printableText, rejectValue, textType } from "./text.ts";
 
@@ -136,8 +135,7 @@ type SecretDatum = Extract<Datum, { kind: "secret" }>;
 /** Reads `"zk://mesos:${password}@zk1:2181/mesos"`. `location` is the public text after the `@`, which is checked as usual. */
 function readUrlAround(datum: SecretDatum, location: string, option: Option, report: Report): Value | undefined {
   const outline = revealOutline(datum.text);
-  const offset = spanText(datum.span).lastIndexOf(`@${location}`) + 1;
-  const span = offset === 0 || location === "" ? datum.span : partOf(datum.span, offset, offset + location.length);
+  const span = spanAfterCredentials(datum.span, location) ?? datum.span;
   const value = readLocation({ kind: "string", text: location, span }, 0, option, report, showCredentials(datum.span));
   if (value === undefined) return undefined;
   if (!outline.startsWith("zk://")) {
@@ -156,8 +154,15 @@ function readUrlAround(datum: SecretDatum, location: string, option: Option, rep
  * that, problems are reported without their position, because the message would quote the secret.
  */
 function readSecretZk(datum: SecretDatum, option: Option, report: Report): Value | undefined {
+  // The servers follow the last `@` before the path.
   const [, location] = /^[^@]*@(?:[^/]*@)?(.*)$/s.exec(publicEnd(datum)) ?? [];
   if (location !== undefined) return readUrlAround(datum, location, option, report);
+  // No secret can turn `"mesos:${password}main/mesos"` into a URL, so the mistake is reported even if the secret is missing.
+  if (!"zk://".startsWith(publicStart(datum).slice(0, "zk://".length))) {
+    const expected = 'a zk:// URL, or a reference such as "mesos:${password}@main/mesos"';
+    const hint = "in a reference, only the part before the `@` can contain a secret";
+    return report(diagnose(wrongType, datum.span, { key: option.name, expected, found: "this secret", hint }));
+  }
   const value = readZkUrl({ ...datum, kind: "string", text: revealOutline(datum.text) }, option, () => undefined);
   if (value?.kind === "zk" && value.credentials !== undefined) {
     const publicParts = [value.path, ...value.servers.map(({ host }) => host)];
@@ -177,7 +182,8 @@ export function readCredentials(datum: Datum, location: string, option: Option, 
   if (!isPrintable(text))
     return rejectValue({ kind: "secret", text: credentials, span: datum.span }, option, printableText, report);
   // Without a colon, ZooKeeper takes the password for the user, and shows it in ACLs. A missing secret can contain the colon.
-  if (text.includes(":") ? /^:|^[^:]*:$/.test(text) : isKnown(text)) {
+  const lacksColon = !text.includes(":") && isKnown(text);
+  if (lacksColon || /^:|^[^:]*:$/.test(text)) {
     const data = { fault: "incomplete-credentials", text: location, key: option.name } as const;
     return report(diagnose(zkMalformed, datum.span, data, { redact: datum.kind === "secret" ? [] : [datum.span] }));
   }

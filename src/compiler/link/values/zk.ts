@@ -5,7 +5,14 @@ import type { Option } from "../../catalog/option.ts";
 import { readValue } from "../../catalog/types.ts";
 import { readCredentials } from "../../catalog/types/zk.ts";
 import { isUnknown, type HostPort, type Value } from "../../catalog/value.ts";
-import { publicEnd, publicStart, referenceIn, showCredentials, type ZkReference } from "../../catalog/zk-reference.ts";
+import {
+  publicEnd,
+  publicStart,
+  referenceIn,
+  showCredentials,
+  spanAfterCredentials,
+  type ZkReference,
+} from "../../catalog/zk-reference.ts";
 import { diagnose } from "../../diagnostics/code.ts";
 import { nearest } from "../../diagnostics/nearest.ts";
 import type { Text } from "../../../support/secret.ts";
@@ -89,14 +96,14 @@ export function readReference(
   context: ZkContext,
   option: Option = languageOption("zk"),
 ): ZkString | undefined {
-  const zk = readLocation(datum, reference, fallbackPath, option, context);
+  const zk = resolveEnsemble(datum, reference, fallbackPath, option, context);
   if (!reference.hasCredentials) return zk;
   const credentials = readCredentials(datum, reference.location, option, context.report);
   if (zk === undefined || credentials === undefined) return undefined;
   return zk.value.kind === "zk" ? { ...zk, value: { ...zk.value, credentials } } : zk;
 }
 
-function readLocation(
+function resolveEnsemble(
   datum: Datum,
   { location, hasCredentials }: ZkReference,
   fallbackPath: Text,
@@ -105,7 +112,7 @@ function readLocation(
 ): ZkString | undefined {
   const [name = ""] = location.split("/", 1);
   // The name isn't in the source if a variable supplies it. An edit of the whole value would then remove the credentials.
-  const nameSpan = hasCredentials ? spanAfterCredentials(datum, name) : partSpan(datum, 0, name.length);
+  const nameSpan = hasCredentials ? spanAfterCredentials(datum.span, name) : partSpan(datum, 0, name.length);
   const ensemble = ensembles.get(name);
   if (ensemble === undefined) {
     const near = nearest(name, ensembles.keys());
@@ -125,12 +132,6 @@ function readLocation(
   }
   // Mesos ignores a trailing slash, but Marathon rejects it.
   return zkOf(ensemble, path.length > 1 ? path.replace(/\/$/, "") : path);
-}
-
-/** Undefined unless the source has this text directly after its last `@`. */
-function spanAfterCredentials({ span }: Datum, text: string): Span | undefined {
-  const start = spanText(span).lastIndexOf("@") + 1;
-  return start > 0 && spanText(span).startsWith(text, start) ? partOf(span, start, start + text.length) : undefined;
 }
 
 /** The part of a ZooKeeper URL that an option takes. */

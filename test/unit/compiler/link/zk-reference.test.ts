@@ -136,6 +136,10 @@ masters on m* { zk = ":\${pw}@main/mesos" }
     given,
   );
 
+  test.each(["u:${pw}main/mesos", "u:${pw}@main/${pw}", "main/${pw}"])("%s is rejected", (value) => {
+    expect(help("wrong-type", `${secret}masters on m* { zk = "${value}" }`, given)).toContain("before the `@`");
+  });
+
   test("Chronos has its own setting", () => {
     const chronos = (version: string): string =>
       `${secret}framework chronos on m1 { version = ${version}  zk = "u:\${pw}@main/chronos" }`;
@@ -153,6 +157,11 @@ test("an invalid URL doesn't make the firewall's rules look wrong", () => {
   const roles = 'masters on m* { zk = "zk://u:${pw}@10.0.0.1/mesos" }\nclient ops at 10.9.0.0/24 { uses = [masters] }';
   const text = cluster(roles).replace("os = debian12", "os = debian12  firewall = nftables");
   expect(errorsOf(text, unset)).toEqual(["`10.0.0.1` has no port, and ZooKeeper clients require one"]);
+});
+
+test("in another setting, a value that resembles a reference is no password", () => {
+  const roles = 'masters on m*\nagents on a1 { attributes = { owner: "team:ops1@dc1/row2" } }';
+  expect(diagnosticsOf(cluster(roles), unset).filter(({ code }) => code.code.startsWith("secret-"))).toEqual([]);
 });
 
 test("a secret that has only the password is rejected", () => {
