@@ -39,9 +39,18 @@ export interface AnalysisInput {
   readonly settings?: Settings;
   /** Makes a missing secret an error, as compiling requires. Otherwise, checks that need its value are skipped. */
   readonly needsSecrets?: boolean | undefined;
-  /** Omits the errors that only ask for a statement (`isAssumption`), to work with a cluster as it may already be deployed. */
-  readonly acceptsAssumptions?: boolean | undefined;
+  /**
+   * Omits the errors that only ask for a statement (`isAssumption`), to work with a cluster as it may already be deployed.
+   * A list omits only those codes.
+   */
+  readonly acceptsAssumptions?: boolean | readonly string[] | undefined;
 }
+
+/**
+ * The assumptions that `export` and `graph` accept. Without `firewall`, the cluster has none, whereas a missing version or server
+ * ID would make them present a guess as a fact.
+ */
+export const exactAssumptions: readonly string[] = ["firewall-missing"];
 
 export interface Analysis extends Linked {
   /** Sorted by position. Excludes diagnostics that an `allow` comment suppresses. */

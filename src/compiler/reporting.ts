@@ -34,7 +34,7 @@ interface Options {
   readonly previous: ClusterRecord | undefined;
   readonly settings: Settings;
   readonly needsSecrets?: boolean | undefined;
-  readonly acceptsAssumptions?: boolean | undefined;
+  readonly acceptsAssumptions?: boolean | readonly string[] | undefined;
 }
 
 interface Report {
@@ -46,9 +46,10 @@ interface Report {
 export function report(raw: RawDiagnostics, files: readonly FileSyntax[], linked: Linked, options: Options): Report {
   const { settings, acceptsAssumptions = false } = options;
   const { diagnostics: unsuppressed, allowed } = applyComments(raw, files, linked, options);
-  const diagnostics = unsuppressed
-    .filter(({ code }) => !(acceptsAssumptions && code.isAssumption === true))
-    .map(raisePublicPassword);
+  const isAccepted = ({ code }: Diagnostic): boolean =>
+    code.isAssumption === true &&
+    (typeof acceptsAssumptions === "boolean" ? acceptsAssumptions : acceptsAssumptions.includes(code.code));
+  const diagnostics = unsuppressed.filter((each) => !isAccepted(each)).map(raisePublicPassword);
   // mesosc.json can lower an error, so that files are generated in spite of it.
   const clashes = applySeverities(diagnostics, settings).some(isError) ? [] : raw.findFileClashes();
   const reported = applySeverities([...diagnostics, ...clashes, ...missingSecrets(linked, options)], settings);

@@ -55,7 +55,7 @@ export interface AnalysisRequest {
   /** Whether a missing secret is an error. */
   readonly needsSecrets?: boolean | undefined;
   /** Omits the errors that only ask for a statement, such as `os`. */
-  readonly acceptsAssumptions?: boolean | undefined;
+  readonly acceptsAssumptions?: boolean | readonly string[] | undefined;
   /** Reads neither secrets nor the certificate directory, so that the result is the same for everyone. */
   readonly withholdsSecrets?: boolean | undefined;
   /**

@@ -19,6 +19,7 @@ import {
   checkInput,
   compileResult,
   differenceFrom,
+  exportRequest,
   readInput,
   requireChecked,
   type Compiled,
@@ -132,7 +133,7 @@ export async function snapshotDiff(input: Input, saved: string): Promise<string>
 
 /** The data of `mesosc export`. Reads no secrets. Rejects with a `ClusterError` if the cluster file has errors. */
 export async function exportCluster(input: Input): Promise<ExportJson> {
-  return exportJson(requireChecked(await analyzeInput(withDefaults(input), realDisk, { withholdsSecrets: true })));
+  return exportJson(requireChecked(await analyzeInput(withDefaults(input), realDisk, exportRequest)));
 }
 
 /** The directory that is written may not be the `output` that the cluster was compared with. */

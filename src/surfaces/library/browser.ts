@@ -5,6 +5,7 @@ import {
   checkInput,
   compileResult,
   differenceFrom,
+  exportRequest,
   requireChecked,
   type Compiled,
   type GeneratedTree,
@@ -50,7 +51,7 @@ export async function snapshotDiff(input: Input & Files, saved: string): Promise
 
 /** The data of `mesosc export`. Reads no secrets. Rejects with a `ClusterError` if the cluster file has errors. */
 export async function exportCluster(input: Input & Files): Promise<ExportJson> {
-  return exportJson(requireChecked(await analyzeFiles(input, { withholdsSecrets: true })));
+  return exportJson(requireChecked(await analyzeFiles(input, exportRequest)));
 }
 
 function analyzeFiles(input: Input & Files, more: Parameters<typeof analyzeInput>[2]): ReturnType<typeof analyzeInput> {

@@ -1,5 +1,11 @@
 // The parts of the library that Node.js and browsers share.
-import { analyze, withAdviceFromHistory, type Analysis, type AnalysisInput } from "../../compiler/analysis.ts";
+import {
+  analyze,
+  exactAssumptions,
+  withAdviceFromHistory,
+  type Analysis,
+  type AnalysisInput,
+} from "../../compiler/analysis.ts";
 import { diagnosticsJson, type DiagnosticJson } from "../../compiler/diagnostics/formats/json.ts";
 import { printText } from "../../compiler/diagnostics/formats/text.ts";
 import { plain } from "../../compiler/diagnostics/palette.ts";
@@ -89,7 +95,10 @@ function toRequest(
   };
 }
 
-type ExtraRequest = Pick<AnalysisRequest, "previous" | "needsSecrets" | "withholdsSecrets">;
+type ExtraRequest = Pick<AnalysisRequest, "previous" | "needsSecrets" | "withholdsSecrets" | "acceptsAssumptions">;
+
+/** For `exportCluster`. */
+export const exportRequest: ExtraRequest = { withholdsSecrets: true, acceptsAssumptions: exactAssumptions };
 
 export function readInput(input: CompleteInput, disk: Disk, more: ExtraRequest): Promise<AnalysisInput> {
   return inputOnDisk({ ...toRequest(input, disk), ...more });

@@ -1,4 +1,5 @@
 // `mesosc export`: prints the resolved cluster as JSON.
+import { exactAssumptions } from "../../../compiler/analysis.ts";
 import { exportJson } from "../../../operations/export/export-json.ts";
 import { checkedOrReported } from "../analyze-files.ts";
 import { analyzeWithAdvice } from "../analyze-with-advice.ts";
@@ -20,7 +21,8 @@ const exportCommand: CliCommand = {
     });
   },
   async run(cli, { operands: [file = onlyClusterFile(cli.folder)], flags }): Promise<ExitCode> {
-    const analysis = await analyzeWithAdvice(cli, file, flags, { withholdsSecrets: true });
+    const request = { withholdsSecrets: true, acceptsAssumptions: exactAssumptions };
+    const analysis = await analyzeWithAdvice(cli, file, flags, request);
     const cluster = checkedOrReported(cli, analysis);
     if (cluster === undefined) return 1;
     const json = exportJson(cluster, selectedNodes(repeated(flags, "node"), analysis));

@@ -1,6 +1,6 @@
 // `mesosc graph`: draws a cluster.
 import { extname } from "node:path";
-import type { Analysis } from "../../../compiler/analysis.ts";
+import { exactAssumptions, type Analysis } from "../../../compiler/analysis.ts";
 import { escapeControls } from "../../../compiler/diagnostics/escape-controls.ts";
 import { replaceFile } from "../../../compiler/emit/whole-file.ts";
 import { clusterPage } from "../../graph/cluster-page.ts";
@@ -37,10 +37,12 @@ export const graph: CliCommand = {
     const given = single(flags, "output");
     const output = given === "-" ? undefined : given;
     const draw = drawingFor(output);
-    const analyze = flags["live"] === true ? analyzeWithoutCertificates : analyzeWithAdvice;
-    const analysis = await analyze(cli, file, flags);
+    const isLive = flags["live"] === true;
+    const analysis = isLive
+      ? await analyzeWithoutCertificates(cli, file, flags)
+      : await analyzeWithAdvice(cli, file, flags, { acceptsAssumptions: exactAssumptions });
     printDiagnostics(cli, analysis, [], { withVersions: true });
-    const text = draw(flags["live"] === true ? await withLiveStatus(analysis) : analysis);
+    const text = draw(isLive ? await withLiveStatus(analysis) : analysis);
     if (text === undefined) cli.stderr.write("nothing was drawn\n");
     else if (output === undefined) cli.stdout.write(text);
     else replaceFile(outputFile(output, cli.folder), text);

@@ -6,6 +6,7 @@ import { expect, test } from "vitest";
 import { describe } from "../../../../../src/compiler/diagnostics/describe.ts";
 import { generate } from "../../../../../src/compiler/generate/generate.ts";
 import { reveal } from "../../../../../src/support/secret.ts";
+import { compile, exportCluster } from "../../../../../src/surfaces/library/api.ts";
 import { analysisOf, diagnosticsOf, settingsWith } from "../../../../helpers/analyze.ts";
 import { backupArchive } from "../../../../helpers/backup-archive.ts";
 import { mesosc } from "../../../../helpers/cli.ts";
@@ -99,7 +100,7 @@ ensemble main on z* { clientPort = 1  clientPortAddress = 0.0.0.0 }
 `;
 const project = (): string => strictFolder({ "cluster.mesos": unstated });
 
-test.each(["check", "check --fix", "compile", "apply --dry-run", "preflight", "export"])(
+test.each(["check", "check --fix", "compile", "apply --dry-run", "preflight"])(
   "`%s` fails, and leaves the file as it is",
   async (command) => {
     const folder = project();
@@ -130,6 +131,19 @@ test.each([
   const { results, messages } = await mesosc(command.split(" "), { folder });
   expect(results + messages).toContain(expected);
   expect(results + messages).not.toContain("firewall-missing");
+});
+
+test.each(["export", "graph"])("`%s` works, unless it would have to guess", async (command) => {
+  expect(await mesosc([command], { folder: project() })).toMatchObject({ exitCode: 0 });
+  const folder = strictFolder({ "cluster.mesos": unstated.replace("os = debian12", "") });
+  expect((await mesosc([command], { folder })).messages).toContain("error[os-assumed]");
+});
+
+test("the library exports the cluster, but doesn't compile it", async () => {
+  const input = { source: { file: join(project(), "cluster.mesos") } };
+  expect((await exportCluster(input)).nodes.map(({ firewall }) => firewall)).toEqual(["none", "none", "none"]);
+  const errors = (await compile(input)).diagnostics.filter(({ severity }) => severity === "error");
+  expect(errors.map(({ code }) => code)).toEqual(["firewall-missing"]);
 });
 
 test("`plan --since` fails until `firewall = none` is added, and then has no changes", async () => {
