@@ -77,6 +77,11 @@ function needsOf({ endpoints }: OwnPort): readonly Need[] {
   return [...groupBy(needs, ({ family }) => family ?? "any").values()].flatMap((group) => group.slice(0, 2));
 }
 
+/** Rules can't match a name. `localhost` needs no rule, because a host's own connections are always admitted. */
+function isUnmatchable({ kind, text }: Address): boolean {
+  return kind === "name" && !isLoopback(text);
+}
+
 function unmetNeed(
   addresses: readonly Address[],
   needs: readonly Need[],
@@ -97,7 +102,7 @@ function* clientFindings(
     yield { span, message: `the firewall blocks client ${name}, which has no addresses`, label: "no `at`", help };
     return;
   }
-  const names = groupBy(addresses, (address) => (address.kind === "name" ? address.span : undefined));
+  const names = groupBy(addresses.filter(isUnmatchable), (address) => address.span);
   for (const [at, group] of names) {
     yield {
       span: at,
@@ -121,7 +126,7 @@ function* nodeFindings(cluster: Cluster, needs: ReadonlyMap<Node, readonly Need[
   const faults = [...needs].flatMap(([node, own]) => {
     if (node.hasAddressError === true) return [];
     const addresses = sourceAddressesOf(cluster, node);
-    const name = addresses.find(({ kind, text }) => kind === "name" && !isLoopback(text))?.text;
+    const name = addresses.find(isUnmatchable)?.text;
     if (name !== undefined) return { node, family: "IP", reason: `rules can't match a name such as ${name}` };
     const unmet = unmetNeed(addresses, own);
     return unmet === undefined

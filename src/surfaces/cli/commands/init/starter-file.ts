@@ -17,6 +17,7 @@ import { optionIn } from "../../../../compiler/catalog/option.ts";
 import { formatList } from "../../../../compiler/diagnostics/wording.ts";
 import { readText } from "../../../../compiler/catalog/types.ts";
 import { scraper } from "../../../../compiler/link/clients/clients.ts";
+import { isLoopback } from "../../../../compiler/model/network/loopback.ts";
 import { supportedJava } from "../../../../compiler/model/java/java-runtime.ts";
 import { numericValue } from "../../../../compiler/model/member-settings.ts";
 import { linkedBuiltinTargets } from "../../../../compiler/workspace/workspace.ts";
@@ -229,10 +230,11 @@ function requireFamilies(nodeKinds: readonly string[], admitted: readonly string
   );
 }
 
-/** `words` are lists of names, addresses, patterns or networks. */
+/** `words` are lists of names, addresses, patterns or networks. `localhost` is omitted, because it needs no rule. */
 function addressKinds(words: readonly string[]): readonly string[] {
   const addresses = words.flatMap(splitList).flatMap((word) => expand(word.replace(/\/\d+$/, "")));
-  return [...new Set(addresses.map(addressKind))];
+  const remote = addresses.filter((address) => addressKind(address) !== "name" || !isLoopback(address));
+  return [...new Set(remote.map(addressKind))];
 }
 
 /** The next commands to run, with their descriptions aligned. */

@@ -115,6 +115,12 @@ test.each([
   expect(await codesIn(withSourceAddresses(input))).toEqual(codes);
 });
 
+test("a starter for localhost needs no `source_addresses`", async () => {
+  const { results } = await mesosc(["init", "--nodes", "localhost", "--for", "kafka"]);
+  expect(results).not.toContain("source_addresses");
+  expect(await codesIn(results)).toEqual(["ensemble-single"]);
+});
+
 test.each([
   ["--clients fd00::/64", "--clients has no IPv4 address"],
   ["--for kafka --nodes 2001:db8::[1..3] --clients 10.0.0.1", "--clients has no IPv6 address"],
