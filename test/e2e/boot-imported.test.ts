@@ -122,7 +122,7 @@ describe.skipIf(lacks(...bootedHosts, "java", "zookeeper"))("a running cluster",
     `);
     expect(readFileSync(join(lab.folder, "cluster.mesos"), "utf8")).toMatchInlineSnapshot(`
       "# Unconfirmed: the settings of a1, m[1..2] come from files, not from running processes.
-      # Import found no firewall of mesosc. If nothing else restricts the ports, see \`mesosc explain firewall\`.
+      # Import didn't find mesosc's firewall. If nothing else restricts the ports, see \`mesosc explain firewall\`.
       # TODO: Should Mesos agent run on m2? The service mesos-slave is enabled, but isn't running. Assumed that it shouldn't. If it should, start it and import again. Otherwise, disable it, so that it doesn't start at the next boot.
       # TODO: Which version of marathon does the cluster run? Assumed one that fits the configuration. If that is wrong, change \`versions\` in the \`cluster\` block.
       # TODO: Which tickTime should ZooKeeper use on m1? /etc/zookeeper/conf/zoo.cfg has 700, but the running process has 500. Imported what runs. If the file is right, make the same change in the cluster file.

@@ -37,7 +37,7 @@ export function writeSource(cluster: ImportedCluster, header: Header, settings: 
 }
 
 const withoutFirewall =
-  "# Import found no firewall of mesosc. If nothing else restricts the ports, see `mesosc explain firewall`.\n";
+  "# Import didn't find mesosc's firewall. If nothing else restricts the ports, see `mesosc explain firewall`.\n";
 
 function writeHeader({ name, platform, firewall, versions, ssh = {}, questions, unconfirmed }: Header): string {
   const settings: SettingEntry[] = [["os", toWordOrString(platform)]];
