@@ -61,7 +61,7 @@ client kafka at "kafka.example.com"
 /** A source needs an address that the firewall of this node can match. */
 interface Need {
   readonly to: Node;
-  /** Undefined if the node has a name, or addresses of both families. */
+  /** Undefined if the node has a name, addresses of both families, or only loopback addresses. */
   readonly family: "ipv4" | "ipv6" | undefined;
 }
 
@@ -71,7 +71,7 @@ const familyTitles = { ipv4: "IPv4", ipv6: "IPv6" };
 function needsOf({ endpoints }: OwnPort): readonly Need[] {
   const byNode = groupBy(endpoints, ({ member }) => member?.node.firewall && member.node);
   const needs = Array.from(byNode, ([to, own]): Need => {
-    const [kind, other] = new Set(own.map(({ host }) => addressKind(host)));
+    const [kind, other] = new Set(own.flatMap(({ host }) => (isLoopback(host) ? [] : addressKind(host))));
     return { to, family: other === undefined && kind !== "name" ? kind : undefined };
   });
   return [...groupBy(needs, ({ family }) => family ?? "any").values()].flatMap((group) => group.slice(0, 2));

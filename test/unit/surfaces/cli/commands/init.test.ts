@@ -115,10 +115,13 @@ test.each([
   expect(await codesIn(withSourceAddresses(input))).toEqual(codes);
 });
 
-test("a starter for localhost needs no `source_addresses`", async () => {
-  const { results } = await mesosc(["init", "--nodes", "localhost", "--for", "kafka"]);
+test.each([
+  ["--nodes localhost --for kafka", ["ensemble-single"]],
+  ["--nodes localhost", ["ensemble-single", "masters-single"]],
+])("init %s needs no `source_addresses`", async (flags, codes) => {
+  const { results } = await mesosc(["init", ...flags.split(" ")]);
   expect(results).not.toContain("source_addresses");
-  expect(await codesIn(results)).toEqual(["ensemble-single"]);
+  expect(await codesIn(results)).toEqual(codes);
 });
 
 test.each([
