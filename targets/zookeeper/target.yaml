@@ -625,7 +625,10 @@ authenticatedPorts:
   - ports: &peer-ports [peerPort, electionPort, observerMasterPort]
     when: { option: quorum.auth.serverRequireSasl, is: "true" }
   - ports: *peer-ports
-    when: [{ option: sslQuorum, is: "true" }, { option: ssl.quorum.clientAuth, is: need }]
+    when:
+      - { option: sslQuorum, is: "true" }
+      - { option: ssl.quorum.clientAuth, is: need }
+      - { option: ssl.quorum.trustStore.location }
     unless: { option: portUnification, is: "true" }
   - ports: [admin.serverPort]
     when: [{ option: admin.forceHttps, is: "true" }, { option: admin.needClientAuth, is: "true" }]

@@ -10,6 +10,7 @@ import {
   membersWithJvmOptions,
   scriptVariableOf,
 } from "../../model/java/jvm-command-line.ts";
+import { isBoundToLoopback } from "../../model/network/anonymous-ports.ts";
 import { registryPortProperty } from "../../model/network/jmx.ts";
 import { portsOf, rmiPortProperty } from "../../model/network/ports.ts";
 import { mayHideProperty } from "../../model/option-values.ts";
@@ -44,6 +45,7 @@ function findingsFor(member: Member): readonly Finding[] {
   const registry = portsOf(member).find(({ purpose }) => purpose === "JMX");
   // A start script may set both ports from a variable that isn't passed to Java, such as Kafka's `JMX_PORT`.
   if (registry === undefined || !options.has(`-D${registryPortProperty}`)) return [];
+  if (isBoundToLoopback(registry)) return [];
   if (options.has(`-D${rmiPortProperty}`) || mayHideProperty(member, rmiPortProperty)) return [];
   // A variable that holds JVM options can't be combined with `jvm { options }`.
   const place = scriptVariableOf(member) ?? "jvm { options }";

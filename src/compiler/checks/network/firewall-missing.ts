@@ -25,7 +25,7 @@ export default declareCheck({
 
 Set \`firewall = nftables\` in the cluster block, and declare the clients. If something else restricts the ports, such as a security group or your own rules, set \`firewall = none\`. A node's block can override either value. A node needs neither if all of its listeners are bound to a loopback address, which is the default for a node at 127.0.0.1.
 
-An ensemble without Mesos needs no \`firewall\` if each of its ports requires authentication or is bound to a loopback address. That takes \`users\` and \`peer_users\`, or \`kerberos\`, or \`tls = true\` without a plaintext port. The metrics port has no authentication.
+An ensemble without Mesos needs no \`firewall\` if each of its ports requires authentication or is bound to a loopback address. That takes \`users\` and \`peer_users\`, or \`kerberos\`, or \`tls = true\` without a plaintext port. The metrics port has no authentication. Neither do the four-letter words, so \`4lw.commands.whitelist\` must not enable those that list znodes: \`dump\`, \`wchc\`, \`wchp\` or \`*\`.
 
 If the cluster was deployed without \`firewall\`, \`firewall = none\` changes no file on its hosts. The commands that you may need in an outage, such as \`status\`, \`restart\` and \`restore\`, work in spite of this error.`,
   bad: `

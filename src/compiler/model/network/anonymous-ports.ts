@@ -6,17 +6,19 @@ import { applies } from "../conditions.ts";
 import { effectiveAssignments, jvmCommandLine } from "../java/jvm-command-line.ts";
 import { layoutOf } from "../layout-of.ts";
 import { withoutUnknownOptions } from "../option-values.ts";
-import { hasJavaAgent, isBound, mayListen, type UnboundListener } from "./bindings.ts";
+import { electsOverUdp, hasJavaAgent, isBound, mayListen, optionText, type UnboundListener } from "./bindings.ts";
 import { isLoopback } from "./loopback.ts";
 import { portsOf, type Port } from "./ports.ts";
 
 export function anonymousPortsOf(member: Member): readonly Port[] {
-  const ports = portsOf(member);
   // Only a follower opens the port for observers, so a standalone server doesn't.
-  const hasPeers = ports.some(({ facts }) => facts.serves === "peers");
-  return ports
-    .filter(({ facts }) => hasPeers || facts.serves !== "observers")
+  return portsOf(member)
+    .filter(({ facts }) => facts.serves !== "observers" || hasPeers(member))
     .filter((port) => !requiresCredentials(port) && !isBoundToLoopback(port));
+}
+
+function hasPeers(member: Member): boolean {
+  return portsOf(member).some(({ facts }) => facts.serves === "peers");
 }
 
 /** The anonymous ports, and the listeners that may be anonymous because their number or their configuration is unknown. */
@@ -28,11 +30,25 @@ export function anonymousListenersOf(member: Member): readonly UnboundListener[]
   );
   const purposes = [
     ...unnumbered.map(({ purpose }) => purpose),
-    ...(hasAnonymousJmxConnector(member) ? ["JMX"] : []),
+    ...(electsOverUdp(member) && hasPeers(member) ? ["elections over UDP"] : []),
+    ...(mayOpenUnlistedJmxPort(member) ? ["JMX"] : []),
     ...(hasJavaAgent(member) ? ["Java agent"] : []),
     ...(known === member ? [] : ["if a secret JVM option opens one"]),
   ];
-  return [...anonymousPortsOf(member), ...purposes.map((purpose) => ({ port: undefined, purpose }))];
+  const others = purposes.map((purpose) => ({ port: undefined, purpose }));
+  return [...anonymousPortsOf(member), ...portsListingZnodes(known), ...others];
+}
+
+const listsZnodes = /\*|dump|wchc|wchp/;
+
+/** A client port answers four-letter words before any login. Only a required certificate comes earlier. */
+function portsListingZnodes(member: Member): readonly UnboundListener[] {
+  if (!listsZnodes.test(optionText(member, "4lw.commands.whitelist"))) return [];
+  const needsCertificate = optionText(member, "ssl.clientAuth") === "need";
+  return portsOf(member)
+    .filter((port) => port.facts.serves === "sessions" && requiresCredentials(port) && !isBoundToLoopback(port))
+    .filter(({ key }) => key !== "secureClientPort" || !needsCertificate)
+    .map(({ port }) => ({ port, purpose: "four-letter words that list znodes" }));
 }
 
 /** Like the list of ports, this assumes that a secret among the JVM options sets none of the daemon's options. */
@@ -44,6 +60,7 @@ export function requiresCredentials(port: Port): boolean {
 }
 
 const jmxPrefix = "-Dcom.sun.management.jmxremote.";
+const jmxFileOption = "-Dcom.sun.management.config.file";
 
 /** Java requires a password by default, but the start scripts turn that off. Client certificates can replace the password. */
 function jmxRequiresCredentials(member: Member): boolean {
@@ -54,18 +71,20 @@ function jmxRequiresCredentials(member: Member): boolean {
   };
   // A custom start script, or a file of management properties, may change Java's default.
   const isScriptKnown = options.has(`${jmxPrefix}port`) || layoutOf(member)?.scriptJvmOptions !== undefined;
-  const hasJavaDefaults = isScriptKnown && !options.has("-Dcom.sun.management.config.file");
+  const hasJavaDefaults = isScriptKnown && !options.has(jmxFileOption);
   if (isEnabled("authenticate", hasJavaDefaults)) return true;
   return isEnabled("ssl", hasJavaDefaults) && isEnabled("ssl.need.client.auth", false);
 }
 
-/** JMX's connector for local tools has no authentication, and can be opened to other hosts. */
-function hasAnonymousJmxConnector(member: Member): boolean {
-  const localOnly = effectiveAssignments(jvmCommandLine(member)).get(`${jmxPrefix}local.only`);
+/** A file of management properties can set a port. The connector for local tools has no authentication, and can be opened to other hosts. */
+function mayOpenUnlistedJmxPort(member: Member): boolean {
+  const options = effectiveAssignments(jvmCommandLine(member));
+  if (options.has(jmxFileOption) && !options.has(`${jmxPrefix}port`)) return true;
+  const localOnly = options.get(`${jmxPrefix}local.only`);
   return localOnly !== undefined && localOnly.value.toLowerCase() !== "true";
 }
 
-function isBoundToLoopback({ member, facts, purpose }: Port): boolean {
+export function isBoundToLoopback({ member, facts, purpose }: Port): boolean {
   if (!purpose.startsWith("JMX")) return isBound(member, facts);
   return isLoopback(effectiveAssignments(jvmCommandLine(member)).get(`${jmxPrefix}host`)?.value ?? "");
 }

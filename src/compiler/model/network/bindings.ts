@@ -77,7 +77,7 @@ export function isBound(member: Member, facts: PortFacts): boolean {
 }
 
 /** Empty if the version lacks the option. A secret is a placeholder. */
-function optionText(member: Member, name: string): string {
+export function optionText(member: Member, name: string): string {
   const option = optionOf(member, name);
   if (option === undefined) return "";
   return String(settingOf(member, name)?.text ?? outsideValue(member, option.facts) ?? option.default ?? "");
@@ -93,9 +93,12 @@ function bindsPeerPorts(member: Member): boolean {
   const { host = "", otherAddresses } = serverOf(member) ?? {};
   const hosts = [host, ...(otherAddresses?.addresses ?? []).map((address) => address.replace(/:\d+:\d+$/, ""))];
   const anyAddress = member.role.target.rollout.health?.peers?.anyAddress ?? "";
-  // The other election algorithms use a UDP socket on all addresses.
-  const electsOverTcp = ["3", ""].includes(optionText(member, "electionAlg"));
-  return optionText(member, anyAddress) === "false" && electsOverTcp && hosts.every(isLoopback);
+  return optionText(member, anyAddress) === "false" && !electsOverUdp(member) && hosts.every(isLoopback);
+}
+
+/** The deprecated election algorithms use a UDP socket on all addresses, without authentication. */
+export function electsOverUdp(member: Member): boolean {
+  return !["3", ""].includes(optionText(member, "electionAlg"));
 }
 
 /** An agent passes its `ip` to executors as `LIBPROCESS_IP`, unless `executor_environment_variables` overrides that. */

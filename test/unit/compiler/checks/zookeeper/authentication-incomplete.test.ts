@@ -40,6 +40,7 @@ describe("the ports between servers", () => {
     ["tls = true  sslQuorum = false", "add `peer_users {"],
     ["tls = true  portUnification = true", "add `peer_users {"],
     ["tls = true  ssl.quorum.clientAuth = want", "add `peer_users {"],
+    ["tls = true  ssl.quorum.trustStore.location = unset", "add `peer_users {"],
     [`${both}  quorum.auth.enableSasl = false`, "remove `quorum.auth.enableSasl`;"],
     [`${both}  on z2 { quorum.auth.serverRequireSasl = false }`, "remove `quorum.auth.serverRequireSasl`;"],
   ])("are open with %s", (settings, help) => {
@@ -119,6 +120,13 @@ describe("the admin server and JMX", () => {
   });
 });
 
+test("JMX on a loopback node accepts no remote connections", () => {
+  const at = (address: string): string =>
+    cluster(`${tarball}  environment { JMXPORT = 9010 }`, undefined, `z1 at ${address}`);
+  expect(found(at("10.0.0.1"), "firewall-jmx")).toHaveLength(1);
+  expect(found(at("127.0.0.1"), "firewall-jmx")).toEqual([]);
+});
+
 describe("an ensemble without a `firewall` setting", () => {
   const errors = (settings: string, more = ""): readonly string[] =>
     found(cluster(settings, "") + more, "firewall-missing").map(({ message }) => message);
@@ -131,6 +139,8 @@ describe("an ensemble without a `firewall` setting", () => {
     `${both}  ${admin}  admin.serverAddress = 127.0.0.1`,
     `${both}  ${tarball}  metrics = true  metricsProvider.httpHost = 127.0.0.1`,
     `${both}  environment { JMXPORT = 9010  JMXAUTH = true }`,
+    `${both}  4lw.commands.whitelist = [srvr, ruok, mntr, conf]`,
+    'tls = true  4lw.commands.whitelist = "*"',
   ])("needs none with %s", (settings) => {
     expect(errors(settings)).toEqual([]);
   });
@@ -142,6 +152,10 @@ describe("an ensemble without a `firewall` setting", () => {
     [`${peerUsers}  enforce.auth.enabled = true  enforce.auth.schemes = [digest]`, "port 2181 (clients)"],
     ["tls = true  clientPort = 2181", "port 2181 (clients)"],
     ["tls = true  ssl.clientAuth = want", "port 2281 (clients over TLS)"],
+    [`${both}  4lw.commands.whitelist = "*"`, "port 2181 (four-letter words that list znodes)"],
+    [`${both}  4lw.commands.whitelist = [srvr, dump]`, "port 2181 (four-letter words that list znodes)"],
+    [`${both}  packaging = tarball  version = 3.5.9  electionAlg = 1`, "a port (elections over UDP)"],
+    [`${both}  jvm { options = ["-Dcom.sun.management.config.file=/etc/jmx.properties"] }`, "a port (JMX)"],
     [`${both}  admin.serverPort = 8081`, "port 8081 (admin server)"],
     [`${both}  ${tarball}  metrics = true`, "port 7000 (metrics)"],
     [`${both}  environment { JMXPORT = 9010 }`, "port 9010 (JMX)"],
