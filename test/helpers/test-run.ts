@@ -1,4 +1,5 @@
 // Tracks the directories and processes of one test run, so that the run leaves nothing behind.
+import { spawnSync } from "node:child_process";
 import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { makeGroup, removeGroup } from "./cgroups.ts";
@@ -25,10 +26,14 @@ export const withoutStatements: ReadonlyMap<string, "off"> = new Map([
 
 export const settingsWithoutStatements = JSON.stringify({ severities: Object.fromEntries(withoutStatements) });
 
-/** `MESOSC` can name an older build, which rejects a code that it lacks. The scenarios, which it runs, state their `firewall`. */
+/** `MESOSC` can name an older build, which rejects a code that it lacks. */
 function settingsOfRun(): string {
-  if (process.env["MESOSC"] === undefined) return settingsWithoutStatements;
-  return JSON.stringify({ severities: { "os-assumed": "off", "version-unpinned": "off" } });
+  const build = process.env["MESOSC"];
+  if (build === undefined) return settingsWithoutStatements;
+  const known = [...withoutStatements].filter(
+    ([code]) => spawnSync(process.execPath, [build, "explain", code]).status === 0,
+  );
+  return JSON.stringify({ severities: Object.fromEntries(known) });
 }
 
 /** Creates the directories and cgroups, and passes them to child processes in the environment. */

@@ -3,7 +3,7 @@ import { assert } from "vitest";
 import { programOf } from "../../bench/release.mjs";
 import { quickJava } from "../helpers/java.ts";
 import { assertFailed, assertNoOutage, assertSucceeded, assertUntouched } from "./harness/assertions.ts";
-import type { Checkout } from "./harness/checkout.ts";
+import { prepareForOldRelease, type Checkout } from "./harness/checkout.ts";
 import { clusterFile, harmlessChange } from "./harness/cluster-files.ts";
 import { pids, shell } from "./harness/hosts.ts";
 import { scenario } from "./harness/scenario.ts";
@@ -46,6 +46,7 @@ scenario("a stale compile, a stale checkout and an older mesosc change nothing",
   for (const [index, release] of releases.entries()) {
     const old = run.clone(`old${index}`);
     old.write("prod.mesos", harmlessChange);
+    prepareForOldRelease(old);
     const compile = `rm out.deployed && node ${release} compile prod.mesos -o out/ --format ansible`;
     await assertReports(old, `${compile} && ${playbook}`, /a newer mesosc|is also .* inventory/);
   }

@@ -46,6 +46,11 @@ export interface Controller {
   readonly rollouts: Result[];
 }
 
+/** Hides the tests' own mesosc.json, because an earlier release rejects the codes that it lacks. */
+export function prepareForOldRelease(checkout: Checkout): void {
+  checkout.write("mesosc.json", "{}");
+}
+
 let jobCount = 0;
 
 export function openCheckout(folder: string, controller: Controller): Checkout {
