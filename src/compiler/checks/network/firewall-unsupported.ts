@@ -83,7 +83,7 @@ function* unknownTaskPorts(role: Role): Generator<Finding> {
   yield {
     span: role.span,
     severity: "warning",
-    message: `the firewall can't restrict the dynamic ports of ${roleTitle(role)} (tasks)`,
+    message: `the firewall can't restrict the task ports of ${roleTitle(role)}`,
     label: "open to every address",
     help: "write `resources` in the cluster file",
   };

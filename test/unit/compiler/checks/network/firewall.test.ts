@@ -60,7 +60,7 @@ testMessages("firewall-unsupported", {
   "a random libprocess port": [`${masters}\nframework marathon on m1 { environment { LIBPROCESS_PORT = 0 } }`, 0],
   "unknown task ports": [
     `${masters}\nagents on m1 { resources = "file:///etc/resources" }`,
-    "the firewall can't restrict the dynamic ports of agents (tasks)",
+    "the firewall can't restrict the task ports of agents",
   ],
 });
 
