@@ -27,12 +27,19 @@ list_connections() {
   done
 }
 
-# Prints the kernel's range of random ports, and then any reserved ports: `dynamic-ports 32768 60999 40000,50000-50010`.
+# Prints the kernel's range of random ports, and then the reserved ports and those of sshd, which the firewall leaves alone
+# (targets/runtime/host/firewall/script.hbs): `dynamic-ports 32768 60999 40000,50000-50010,2222`.
 dynamic_ports() {
-  local range reserved
-  range=$(cat /proc/sys/net/ipv4/ip_local_port_range) && reserved=$(cat /proc/sys/net/ipv4/ip_local_reserved_ports) &&
-    echo "dynamic-ports $range $reserved"
+  local range reserved port
+  range=$(cat /proc/sys/net/ipv4/ip_local_port_range) && reserved=$(cat /proc/sys/net/ipv4/ip_local_reserved_ports) || return
+  for port in $(ssh_ports); do reserved+=,$port; done
+  echo "dynamic-ports $range ${reserved#,}"
 } 2>/dev/null
+
+ssh_ports() {
+  cat /etc/ssh/sshd_config /etc/ssh/sshd_config.d/*.conf |
+    sed -nE 's/^\s*(Port(\s|=)+|ListenAddress(\s|=)+(\[\S*\]|[^: ]*):)([0-9]+)(\s.*)?$/\5/Ip'
+}
 
 # Prints each address as hexadecimal digits in network order. In /proc, each group of four bytes is in the host's order.
 # If 192.0.2.9 is connected to port 2181 of this host, 192.0.2.1, the lines are `connects-from C0000201` (an own address) and

@@ -132,6 +132,20 @@ nft 'table ip nat { chain pre { type nat hook prerouting priority -100; tcp dpor
       "drifted passed dropped passed dropped passed dropped passed passed",
     ],
     [
+      "leaves the ports of sshd open, also if a wider range includes them later",
+      String.raw`mkdir -p /etc/ssh/sshd_config.d; printf 'Port 2222\n#Port 2223\nListenAddress fd00:2224::1\n' >/etc/ssh/sshd_config
+printf ' port=40005 # new\nListenAddress [::]:2225\nListenAddress 10.0.0.1:2226\n' >/etc/ssh/sshd_config.d/own.conf
+tune port_range '1024 65535'; tune reserved_ports 40000-40010
+eval "bash /node.sh gather $(grep -o 'bundle@.*' /given/a/n/.services/gather)" | grep '^dynamic-ports ' | xargs
+/etc/mesosc/a-firewall.sh load; for port in 2222 2223 2224 2225 2226 40006 40011; do try 10.0.0.20 $port; done`,
+      "dynamic-ports 1024 65535 40000-40010,2222,40005,2225,2226 passed dropped dropped passed passed passed dropped",
+    ],
+    [
+      "loads if all dynamic ports are reserved",
+      "tune reserved_ports 1024-65535; /etc/mesosc/a-firewall.sh load; state; try 10.0.0.20 40000",
+      "same passed",
+    ],
+    [
       "keeps the connections that the host opened before the first table",
       "tune port_range '1024 65535'; nft flush ruleset; python3 /given/earlier.py $COPROC_PID",
       "received received",

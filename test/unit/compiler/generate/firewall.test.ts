@@ -44,6 +44,19 @@ test("each source has one set, with a short name of its own", () => {
   );
 });
 
+test("the table and its script avoid what nft 0.9.0 can't load", () => {
+  const { checked } = analysisOf(`cluster c { os = debian12  firewall = nftables }
+    node a[1..2] at 10.0.0.[1..2]
+    ensemble main on a1
+    masters on a1
+    agents on a*
+    client app at 10.1.0.1 { uses = [masters] }`);
+  const [node] = generate(checked as CheckedCluster).nodes();
+  const contentOf = (name: string): string => String(node?.files.find(({ path }) => path.endsWith(name))?.content);
+  expect(contentOf("c-firewall.nft")).toMatch(/auto-merge\s+elements = \{\s+10\.0\.0\.1,\s+10\.0\.0\.2,/);
+  expect(contentOf("c-firewall.sh")).not.toContain("add element inet");
+});
+
 /** The boot files, the script and the diagnostics of a firewall, on a copy of Debian 12 with a custom init system. */
 function withCustomInit(family: Platform["family"], paths: readonly string[], enable?: string) {
   const builtin = linkedBuiltinTargets();
