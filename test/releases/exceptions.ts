@@ -100,6 +100,20 @@ export const exceptions: readonly Exception[] = [
   },
   {
     rule: "strict",
+    versions: ["0.2.0", "0.3.0", "0.4.0", ...since05],
+    findings: [/^firewall-missing::/],
+    reason: "These clusters don't say who may connect.",
+    announcement: "`firewall = none` keeps the hosts as they are",
+  },
+  {
+    rule: "strict",
+    versions: since05,
+    findings: [/^authentication-incomplete::/],
+    reason: "Any host could join these ensembles, and bypass their authentication.",
+    announcement: "`peer_users` or the firewall, if clients authenticate",
+  },
+  {
+    rule: "strict",
     versions: since06,
     findings: [/^secret-exposed::ZooKeeper \S+ gets a secret in `jvm \{ options \}` on its command line/],
     reason: "Every user of the host can read a JVM's arguments.",
@@ -111,6 +125,13 @@ export const exceptions: readonly Exception[] = [
     findings: [/^zookeeper: (snapshotSizeFactor|forceSnapshotSync)$/, /^mesos-(master|slave): log_dir$/],
     reason: "The old defaults lose acknowledged writes, and fill the disk.",
     announcement: "Write the settings whose old values you depend on",
+  },
+  {
+    rule: "restarts",
+    versions: [...before05, ...since05],
+    findings: ["zookeeper: environment JMXDISABLE"],
+    reason: "Without it, the JVM listens on a random port of every address.",
+    announcement: "off, unless you set a JMX port",
   },
   {
     rule: "restarts",

@@ -3,6 +3,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import type { PlanJson } from "../../src/operations/plan/output/plan-json.ts";
 
 const ofTarball = "user = root  environment { JMXLOCALONLY = unset }";
+const ofDebian = "environment { JMXDISABLE = unset }";
 
 const oldDefaults: Readonly<Record<string, string>> = {
   ensemble: "snapshotSizeFactor = 0.33  forceSnapshotSync = false",
@@ -12,11 +13,15 @@ const oldDefaults: Readonly<Record<string, string>> = {
 };
 
 export function keepOldDefaults(clusterFile: string): void {
-  const text = readFileSync(clusterFile, "utf8")
-    .replaceAll(/^(ensemble|masters|agents|framework) (?:\S+ )?on \S+( \{)?/gm, (head, role: string, brace?: string) =>
-      brace === undefined ? `${head} { ${oldDefaults[role]} }` : `${head} ${oldDefaults[role]}`,
-    )
-    .replace("packaging = tarball", `$&  ${ofTarball}`);
+  const source = readFileSync(clusterFile, "utf8");
+  const ofPackaging = source.includes("packaging = tarball") ? ofTarball : ofDebian;
+  const text = source.replaceAll(
+    /^(ensemble|masters|agents|framework) (?:\S+ )?on \S+( \{)?/gm,
+    (head, role: string, brace?: string) => {
+      const settings = role === "ensemble" ? `${oldDefaults[role]}  ${ofPackaging}` : oldDefaults[role];
+      return brace === undefined ? `${head} { ${settings} }` : `${head} ${settings}`;
+    },
+  );
   writeFileSync(clusterFile, text);
 }
 
