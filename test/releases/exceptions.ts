@@ -107,7 +107,7 @@ export const exceptions: readonly Exception[] = [
   },
   {
     rule: "strict",
-    versions: since05,
+    versions: ["0.2.0", "0.3.0", "0.4.0", ...since05],
     findings: [/^authentication-incomplete::/],
     reason: "Any host could join these ensembles, and bypass their authentication.",
     announcement: "`peer_users` or the firewall, if clients authenticate",

@@ -176,7 +176,11 @@ describe.each(withRecords)("the state files of %s", (release) => {
     expect(messages).toContain(".deployed");
     const { bundles = [] } = JSON.parse(results) as PlanJson;
     expect(changedSettings(results)).toEqual([]);
-    expect(bundles.filter(({ kind, differences }) => kind !== "changed" || differences.length > 0)).toEqual([]);
+    expect(bundles.filter(({ kind }) => kind !== "changed")).toEqual([]);
+    // The old defaults include local JMX, whose random port the firewall closes.
+    const closesJmx = { name: "main local JMX", after: "dynamic/tcp from nowhere" };
+    const newRules = cluster === "clients" ? [closesJmx, closesJmx, closesJmx] : [];
+    expect(bundles.flatMap(({ differences }) => differences)).toEqual(newRules);
     expect(changedSettings((await call(words, { TOKEN: "marlin" })).results)).not.toEqual([]);
   });
 });
