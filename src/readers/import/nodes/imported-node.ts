@@ -23,7 +23,7 @@ import { findOption } from "../../../compiler/link/roles/option-lookup.ts";
 import type { Predecessor } from "../../../compiler/record/record.ts";
 import type { DaemonTarget, Platform, Targets } from "../../../compiler/targets/target.ts";
 import { deployedBackupOf, unreadBackups, type DeployedBackup } from "../settings/backup-settings.ts";
-import { firewallIn } from "../report/firewalls.ts";
+import { firewallIn } from "./deployed-firewall.ts";
 import { withImpliedOptions } from "../settings/implied-options.ts";
 import { linesWith } from "../report/lines-with.ts";
 import { addressesIn, javaVersionIn, knownAddress, platformIn, systemsIn } from "./node-facts.ts";

@@ -1,23 +1,8 @@
-// Finds the firewall that mesosc has deployed on the hosts. Its rules don't say enough about the clients to declare them.
+// Asks for the clients of a deployed firewall. Its rules don't say enough about them to declare them.
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 import { firewallSuffix } from "../../../compiler/record/firewall-rules.ts";
-import type { NodeFiles } from "../../hosts/files/node-files.ts";
 import type { ImportedNode } from "../nodes/imported-node.ts";
 import type { Question } from "./question.ts";
-
-/** The table, and the script that loads it. The collector omits the table if it is large. */
-const firewallFile = new RegExp(`${firewallSuffix}\\.(?:nft|sh)$`);
-
-/** The cluster's name in the host's table: `prod` for /etc/mesosc/prod-firewall.nft. Undefined if the host has none. */
-export function firewallIn(files: NodeFiles): string | undefined {
-  const file = files.list("/etc/mesosc").find((name) => firewallFile.test(name));
-  return file?.replace(firewallFile, "");
-}
-
-/** Whether the service belongs to such a firewall, and so starts no daemon. */
-export function loadsFirewall(service: string, files: NodeFiles): boolean {
-  return (service === "nftables" || service.endsWith(firewallSuffix)) && firewallIn(files) !== undefined;
-}
 
 /**
  * Ends a cluster file with `firewall = nftables`. Without its clients, the next rollout would block them all, and the checks can't

@@ -14,7 +14,7 @@ import type { DaemonArguments } from "../../hosts/daemon-arguments.ts";
 import { runningProcesses } from "../../hosts/processes/processes.ts";
 import { definedServices, hasBootInformation, servicesOn } from "../../hosts/init/services.ts";
 import { commandsOf } from "../../hosts/init/start-commands.ts";
-import { loadsFirewall } from "./firewalls.ts";
+import { loadsFirewall } from "../nodes/deployed-firewall.ts";
 import type { UnimportedFile } from "./unread-files.ts";
 
 interface NodeContext {
