@@ -89,12 +89,13 @@ function addStatements(text: string, source: string): string {
     ...(/\bos +=/.test(source) ? [] : ["os = debian12"]),
     ...(/\bfirewall +=/.test(source) ? [] : ["firewall = none"]),
     ...(versions === "" || hasSection ? [] : [`versions { ${versions} }`]),
-  ].join("  ");
+  ];
   const withVersions = versions === "" ? text : text.replace(/(\bversions \{[^}\n]*) \}/, `$1  ${versions} }`);
-  if (added === "") return withVersions;
+  if (added.length === 0) return withVersions;
   return withVersions.replace(/^cluster .*/m, (line) => {
-    if (!line.includes("{")) return `${line} { ${added} }`;
-    return line.endsWith("{") ? `${line}\n  ${added}` : line.replace(/ \}(?=[^}]*$)/, `  ${added} }`);
+    if (line.endsWith("{")) return [line, ...added].join("\n  ");
+    const items = added.join("  ");
+    return line.includes("{") ? line.replace(/ \}(?=[^}]*$)/, `  ${items} }`) : `${line} { ${items} }`;
   });
 }
 

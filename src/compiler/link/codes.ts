@@ -126,6 +126,7 @@ Git ignores the files with keys, so a renewal in a different checkout updates on
 cluster c { certificates { validity = 30d  renew_before = 60d } }
                                                           ^^^ new certificates would be due at once`,
   good: ["60d", "10d"],
+  complete: true,
   ...fromWords,
 });
 

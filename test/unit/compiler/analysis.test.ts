@@ -19,7 +19,7 @@ function analyse(main: FoundFile, ...included: readonly FoundFile[]): Analysis {
 
 const main = file(
   "cluster.mesos",
-  `cluster c { os = debian12  versions { mesos = 1.11.0-0.9.0 } }
+  `cluster c { os = debian12  firewall = none  versions { mesos = 1.11.0-0.9.0 } }
 include "nodes.mesos"
 ensemble main on m[1..3]
 masters on m[1..3]

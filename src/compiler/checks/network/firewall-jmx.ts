@@ -31,9 +31,11 @@ export default declareCheck({
   bad: `
 cluster prod { firewall = none }
 node zk[1..3] at 10.0.0.[1..3]
-ensemble main on zk* { environment { JMXPORT = 9010 } }
-                                               ^^^^ only the registry's port`,
-  good: ["9010 }", `9010 }  jvm { options = ["-D${rmiPortProperty}=9010"] }`],
+ensemble main on zk* {
+  environment { JMXPORT = 9010 }
+                          ^^^^ only the registry's port
+}`,
+  good: ["9010 }", `9010 }\n  jvm         { options = ["-D${rmiPortProperty}=9010"] }`],
   *run(cluster) {
     const members = cluster.roles.flatMap(membersWithJvmOptions).filter(({ node }) => node.firewall === undefined);
     yield* firstOfEach(members.flatMap(findingsFor), ({ message, help }) => `${message} ${helpText(help) ?? ""}`);

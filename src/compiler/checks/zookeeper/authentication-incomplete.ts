@@ -48,7 +48,7 @@ ensemble main on z[1..3] {
 ^^^^^^^^^^^^^ no authentication between servers
   users { kafka = secret("env:KAFKA_PASSWORD") }
 }`,
-  good: ["  users {", '  peer_users { quorum = secret("env:QUORUM_PASSWORD") }\n  users {'],
+  good: ["  users {", '  peer_users { quorum = secret("env:QUORUM_PASSWORD") }\n  users      {'],
   complete: true,
   context: { environment: { KAFKA_PASSWORD: "Xk7Qm2pLw9", QUORUM_PASSWORD: "Rt4Vn8cHs3" } },
   *checkEnsemble(ensemble, cluster) {

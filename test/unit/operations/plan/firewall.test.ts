@@ -64,8 +64,8 @@ test("`why` traces a rule to its client, and `import` reports only the table", a
   const folder = await compiled(cluster({}));
   const why = await mesosc(["why", "out/z1/etc/mesosc/c-firewall.nft"], { folder });
   expect(why.results).toContain("the addresses of client app");
-  const imported = JSON.stringify(await mesosc(["import", "out"], { folder }));
-  expect(imported.match(/c-firewall\.\w+/g)).toEqual(["c-firewall.nft"]);
+  const { messages } = await mesosc(["import", "out"], { folder });
+  expect(messages.match(/c-firewall\.\w+/g)).toEqual(["c-firewall.nft"]);
 });
 
 test.each([

@@ -99,7 +99,7 @@ const constructs: Readonly<Record<string, Construct>> = {
     hover: [
       ["cluster pr|od", "8 nodes"],
       ["ssh { us|er", "logs in"],
-      ["fire|wall", "Restricts"],
+      ["fire|wall", "Who may connect"],
     ],
     definition: [["${cluster.na|me}", "cluster |prod"]],
     rename: [
