@@ -125,6 +125,12 @@ export const releaseCheck: readonly Part[] = [
     usesRealMesos: true,
   },
   {
+    name: "mesos-firewall",
+    contents: "every listening port of the real Mesos, behind the firewall and on loopback",
+    ...scenarios("mesos-firewall"),
+    usesRealMesos: true,
+  },
+  {
     name: "mesos-recovery",
     contents: "recovery on the real Mesos",
     ...scenarios("mesos-recovery"),

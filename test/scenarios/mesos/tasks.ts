@@ -6,7 +6,7 @@ import { waitFor } from "../harness/hosts.ts";
 import { chronosAddress, marathonAddresses } from "./cluster-files.ts";
 
 /** Each kind of task sleeps for a different time, which identifies its process. */
-const durations = { pinned: "86401", movable: "86402", job: "86403" };
+const durations = { pinned: "86401", movable: "86402", job: "86403", pod: "86404" };
 
 export type TaskKind = keyof typeof durations;
 
@@ -25,6 +25,31 @@ export async function startApps(lab: Lab, marathon = `http://${marathonAddresses
   const constraints = [["hostname", "UNIQUE"]];
   await post(lab, url, { id: "/pinned", cmd: command("pinned"), instances: 2, constraints, ...size });
   await post(lab, url, { id: "/movable", cmd: command("movable"), instances: 1, ...size });
+}
+
+/** Listens on a TCP port and a UDP port, and returns each datagram to its sender. */
+const echoServer = `python3 -c 'import socket, sys
+address = sys.argv[1], int(sys.argv[2])
+tcp, udp = socket.create_server(address), socket.socket(type=socket.SOCK_DGRAM)
+udp.bind(address)
+while True: udp.sendto(*udp.recvfrom(64))'`;
+
+/** Starts an app and a pod on each agent. They use different executors, and the app listens on its task port. */
+export async function startAppAndPod(lab: Lab, marathon: string, agentCount: number): Promise<void> {
+  const resources = { cpus: 0.1, mem: 32 };
+  await post(lab, `${marathon}/v2/apps`, {
+    id: "/pinned",
+    cmd: `${echoServer} "$HOST" "$PORT0" & ${command("pinned")}`,
+    instances: agentCount,
+    constraints: [["hostname", "UNIQUE"]],
+    ...resources,
+  });
+  await post(lab, `${marathon}/v2/pods`, {
+    id: "/pod",
+    containers: [{ name: "main", exec: { command: { shell: command("pod") } }, resources }],
+    scaling: { kind: "fixed", instances: agentCount },
+    scheduling: { placement: { constraints: [{ fieldName: "hostname", operator: "UNIQUE" }] } },
+  });
 }
 
 export async function startJob(lab: Lab): Promise<void> {
