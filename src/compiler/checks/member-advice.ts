@@ -1,11 +1,12 @@
 // Advice for a member that is derived from its target: a version to use, an option to set, or the target's own help.
 import { listOf, type Condition } from "../catalog/condition.ts";
-import { inVersionRange, type Version } from "../catalog/version.ts";
+import { inVersionRange, seriesOf, type Version } from "../catalog/version.ts";
 import {
   advise,
   assignment,
   assignments,
   clusterOwner,
+  describedAs,
   either,
   newValue,
   onEach,
@@ -18,6 +19,7 @@ import { layoutOf } from "../model/layout-of.ts";
 import { effectiveValue, optionOf, withRelease, wordsOf } from "../model/member-settings.ts";
 import { recommendedVersion } from "../model/recommended-version.ts";
 import { versionConflicts } from "./mesos/version-conflicts.ts";
+import { advisoriesOf } from "./versions/lifecycle.ts";
 import { existingFilesAt, settingsIn, spell } from "../diagnostics/spell.ts";
 import { formatList } from "../diagnostics/wording.ts";
 import { roleTitle } from "../model/role-title.ts";
@@ -25,6 +27,8 @@ import { serviceUser } from "../model/service-user.ts";
 import type { Platform } from "../targets/target.ts";
 
 interface Wording {
+  /** The number to show, if an older version than the one to set would do. */
+  readonly oldest?: Version;
   /** Follows the number, such as " or newer". */
   readonly qualifier?: string;
   /** Follows everything else. */
@@ -39,7 +43,7 @@ export function versionAdvice(
   cluster: Cluster,
   members: readonly [Member, ...Member[]],
   version: Version,
-  { qualifier = "", remark = "" }: Wording = {},
+  { oldest = version, qualifier = "", remark = "" }: Wording = {},
 ): Advice {
   const [first] = members;
   const { kind, target } = first.role;
@@ -62,11 +66,13 @@ export function versionAdvice(
   const canSet = existingFilesAt(first.role) === undefined && first.versionOrigin.kind !== "derived";
   const where = canSet ? ` (set ${place})` : "";
 
+  const packaging = suggestPackaging(first.role, affected, version);
   const requirements = [
-    suggestPackaging(first.role, affected, version),
+    // Unlike `versions`, the packaging is set in the roles.
+    packaging && isInCluster ? advise`${packaging} in ${formatList(roles.map(roleTitle))}` : packaging,
     suggestMesosVersion(cluster, first, version),
   ].filter((each) => each !== undefined);
-  return advise`${setVersion}${qualifier}${where}${requirements.length === 0 ? "" : " with "}${together(requirements)}${remark}`;
+  return advise`${describedAs(oldest, [setVersion])}${qualifier}${where}${requirements.length === 0 ? "" : " with "}${together(requirements)}${remark}`;
 }
 
 function listRoles(members: readonly Member[]): readonly Role[] {
@@ -135,7 +141,13 @@ export function suggestVersion(
   const best = newer ?? recommendedVersion([member], earlier.filter(isWorking).reverse());
   if (best === undefined) return undefined;
   const allWork = newer !== undefined && later.slice(later.indexOf(newer.version)).every(isWorking);
-  return versionAdvice(cluster, [member], best.version, { qualifier: allWork ? " or newer" : "", remark: best.remark });
+  // Setting a version with a critical advisory would only lead to the next diagnostic.
+  const canSet = existingFilesAt(member.role) === undefined && !isRequestedWithAs;
+  const isVulnerable = canSet && advisoriesOf(member.role.target, best.version).length > 0;
+  const series = releases.filter((each) => isVulnerable && seriesOf(each) === seriesOf(best.version));
+  const { version, remark } = recommendedVersion([member], series.filter(isWorking).reverse()) ?? best;
+  const wording = allWork ? { oldest: best.version, qualifier: " or newer", remark } : { remark };
+  return versionAdvice(cluster, [member], version, wording);
 }
 
 /**

@@ -27,12 +27,25 @@ export function describeIneffectiveCases({ facts, options, versions }: OptionCon
 export function describeRisks(context: OptionContext): readonly VersionedNote[] {
   const { facts, versions } = context;
   const { name, fatal = [], risky = [] } = facts;
+  const risks = describeWithVersions([...fatal, ...risky], versions, (caveat) => ({
+    text: formatSentence(caveat, `\`${name}\` ${caveat.why}`, context),
+  }));
   return [
-    ...describeWithVersions([...fatal, ...risky], versions, (caveat) => ({
-      text: formatSentence(caveat, `\`${name}\` ${caveat.why}`, context),
-    })),
+    ...joinAdjacent(risks, context),
     ...describeWithVersions(describeUnknownClass(facts), versions, ({ text }) => ({ text })),
   ];
+}
+
+/** Joins consecutive notes that have the same text, if no version lies between them. */
+function joinAdjacent(notes: readonly VersionedNote[], { versions }: OptionContext): readonly VersionedNote[] {
+  const joined: VersionedNote[] = [];
+  for (const note of notes) {
+    const previous = joined.at(-1);
+    if (previous?.text === note.text && versions[versions.indexOf(previous.last) + 1] === note.first)
+      joined[joined.length - 1] = { ...previous, last: note.last };
+    else joined.push(note);
+  }
+  return joined;
 }
 
 /** The actions that a change requires outside the cluster. */

@@ -139,6 +139,10 @@ options:
       - { since: 0.9.0, value: zk://localhost:2181/marathon }
     notes:
       - text: Each Marathon cluster needs its own path, even if the framework names differ.
+      - since: 1.3.0
+        text: >-
+          To protect Marathon's state, add credentials, as in `"marathon:${password}@main/marathon"`. The masters'
+          credentials don't apply to this URL.
     detours:
       - title: changing the Marathon version
         changes: release

@@ -170,6 +170,9 @@ options:
     notes:
       - text: mesosc always writes the ports, because Mesos never connects to a server without one.
       - text: The path must not be `/`.
+      - text: >-
+          To protect the masters' znodes, add credentials, as in `"mesos:${password}@main/mesos"`. Agents and frameworks
+          get them too, but only to locate the masters.
 
   - name: zk_session_timeout
     summary: ZooKeeper session timeout

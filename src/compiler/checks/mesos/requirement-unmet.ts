@@ -6,14 +6,15 @@ import { targetAdvice } from "../member-advice.ts";
 import { nodeNames, daemonTitle, roleTitle } from "../../model/role-title.ts";
 import { formatCondition, type Condition } from "../../catalog/condition.ts";
 import type { Demand } from "../../targets/facts/contracts.ts";
-import type { Span } from "../../text/source.ts";
+import { spanText, type Span } from "../../text/source.ts";
 import { missingAbility } from "../../model/abilities.ts";
 import { meets } from "../../model/conditions.ts";
 import { type Finding, declareCheck } from "../check.ts";
 import { authenticationHelp } from "./authentication-help.ts";
 import { settingSpan, spellWritten } from "../../model/spans.ts";
 import { usesEnsemble } from "../../model/clients/zk-uses.ts";
-import { spell, spellMarked } from "../../diagnostics/spell.ts";
+import { advise, assignment, type Advice } from "../../diagnostics/advice.ts";
+import { existingFilesAt, spell, spellMarked } from "../../diagnostics/spell.ts";
 
 export default declareCheck({
   code: "requirement-unmet",
@@ -68,11 +69,21 @@ function* checkDemand(demand: Demand, by: Role, cluster: Cluster): Generator<Fin
       label: isPossible ? `requires ${needs}` : `no support for ${ability}`,
       help:
         example === undefined
-          ? (authentication ?? `otherwise ${otherwise}`)
+          ? (authentication ?? saslHelp(demand, by, cause.subject) ?? `otherwise ${otherwise}`)
           : targetAdvice(cluster, member, `add \`${example}\``),
       related: [{ span: cause.span, message: "required here" }],
     };
   }
+}
+
+/** For an ensemble that requires SASL. Mesos authenticates with the `digest` scheme, which the servers don't have to declare. */
+function saslHelp(demand: Demand, by: Role, cause: string): Advice | undefined {
+  const option = "sessionRequireClientSASLAuth";
+  if (demand.if?.[0]?.option !== option || existingFilesAt(by) !== undefined) return undefined;
+  const optional = assignment(by, option, "false");
+  return advise`remove ${cause}, or make authentication optional with ${optional};
+otherwise ${demand.otherwise};
+to protect the masters' znodes, write credentials in their \`zk\`, as in \`"mesos:\${password}@${by.name}/mesos"\`; these need no entry in \`users\``;
 }
 
 /** The setting or variable that causes a demand, such as `authenticate_agents = true`, or else the role itself. */
@@ -93,6 +104,9 @@ function causeOf(demand: Demand, role: Role): { readonly subject: string; readon
           subject: `${spell(variable.keySpan, variable.name, String(variable.text))} of ${title}`,
           span: variable.keySpan,
         };
+      // `users` and `kerberos` imply an option that the user hasn't written.
+      const [section] = role.kind === "ensemble" && setting?.origin.kind === "derived" ? setting.origin.from : [];
+      if (section !== undefined) return { subject: `${spell(section, spanText(section))} of ${title}`, span: section };
       const text = setting?.value.kind === "boolean" ? setting.text : undefined;
       return {
         subject: `${setting ? spellWritten(setting, text) : ""} of ${title}`,

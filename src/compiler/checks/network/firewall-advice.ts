@@ -33,7 +33,8 @@ export function firewallAdvice(cluster: Cluster, affected?: readonly Node[]): Ad
     ...cluster.clients.map((client) => suggestClientAddresses(cluster, client, nodeAddressKinds)),
     suggestOperatorsClient(cluster),
   ].filter((step) => step !== undefined);
-  return together(steps, steps.length > 2 ? ";\n" : ", and ");
+  // The indentation distinguishes these steps from the alternatives that callers add.
+  return together(steps, ",\n  and ");
 }
 
 /** Rules can't match a DNS name, and a node needs an address in the family of each node that it connects to. */
@@ -60,7 +61,7 @@ function suggestOperatorsClient(cluster: Cluster): Advice | undefined {
   // The metrics ports are for a scraper, such as `client prometheus`, and not for operators.
   const uses = usableNames(cluster.roles).filter((name) => name !== "metrics");
   const client = exampleClient(cluster, "operators", "10.9.0.0/24", "uses", `[${uses.join(", ")}]`);
-  return together(["declare who may connect, for example", client], "\n");
+  return together(["declare who may connect, for example", client], "\n    ");
 }
 
 export function supportsFirewall({ kernel }: Pick<Node["platform"], "kernel">): boolean {

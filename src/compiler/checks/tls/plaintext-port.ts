@@ -45,7 +45,7 @@ ensemble main on m[1..3] { tls = true }
           isRestricted ? "the firewall restricts the port" : firewall && advise`to restrict the port, ${firewall}`,
           "to accept it, add `# mesosc: allow plaintext-port`, followed by your reason",
         ],
-        "; ",
+        firewall === undefined ? "; " : ";\n",
       ),
       related: uses.slice(0, 3).map((use) => ({ span: use.span, message: use.why })),
     };

@@ -3,6 +3,7 @@ import {
   advise,
   assignment,
   assignments,
+  describedAs,
   either,
   onEach,
   removal,
@@ -140,7 +141,12 @@ function closeWithFirewall({ ports }: OpenInterface, cluster: Cluster): Help | u
   const nodes = [...new Set(ports.map(({ member }) => member.node))].filter(({ firewall }) => firewall === undefined);
   if (nodes.length === 0) return "narrow the network ending in `/0`, for which the firewall admits everyone";
   const advice = firewallAdvice(cluster, nodes);
-  if (advice === undefined || cluster.nodes.every(({ firewall }) => firewall === undefined)) return advice;
+  if (advice === undefined) return undefined;
+  if (cluster.nodes.every(({ firewall }) => firewall === undefined)) {
+    // A user who has chosen `firewall = none` doesn't need the steps.
+    const hasChosenNone = nodes.every(({ lacksFirewall }) => lacksFirewall !== true);
+    return hasChosenNone ? describedAs("switch to `firewall = nftables`", [advice]) : advice;
+  }
   const setting = onEach(nodes, ({ name }) => assignment({ kind: "node", name }, "firewall", "nftables"));
   return advise`set ${setting} for ${formatList(nodes.map(({ name }) => name))} too`;
 }

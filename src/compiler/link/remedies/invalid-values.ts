@@ -24,6 +24,7 @@ interface Remedy {
 
 /** Undefined if no remedy applies. */
 export function explainInvalidValue(diagnostic: Diagnostic, item: Item): Diagnostic | undefined {
+  if (diagnostic.code.code === "not-in-enum") return explainFirewall(diagnostic, item);
   const { syntax, section = "", value } = item;
   const text = value && plainText(value);
   if (value === undefined || text === undefined) return undefined;
@@ -32,6 +33,14 @@ export function explainInvalidValue(diagnostic: Diagnostic, item: Item): Diagnos
   let remedy = explainMeaning(setting);
   if (diagnostic.fix === undefined) remedy ??= explainNotation(setting);
   return remedy && reword(diagnostic, { help: remedy.help }, remedy.fix);
+}
+
+/** `firewall = ufw` names what restricts the ports, but the setting selects the rules that mesosc generates. */
+function explainFirewall(diagnostic: Diagnostic, { syntax, section }: Item): Diagnostic | undefined {
+  if (section !== undefined || syntax.key.text !== "firewall") return undefined;
+  const help =
+    "write `nftables` to let mesosc generate the rules, or `none` if something else restricts the ports, such as ufw or a security group";
+  return reword(diagnostic, { help }, diagnostic.fix);
 }
 
 const secondJvmOption = /\s-/;

@@ -8,7 +8,7 @@ import { indexItems, type Item } from "./items.ts";
 import { explainUnknownKey } from "./unknown-keys.ts";
 
 const keyCodes: readonly string[] = ["option-unknown", "unknown-setting", "version-newer"];
-const valueCodes: readonly string[] = ["wrong-type", "resources-malformed"];
+const valueCodes: readonly string[] = ["wrong-type", "resources-malformed", "not-in-enum"];
 
 /** Keeps the order of the diagnostics, but merges errors that have one cause. */
 export function withRemedies(diagnostics: readonly Diagnostic[], files: readonly FileSyntax[]): readonly Diagnostic[] {

@@ -1,6 +1,7 @@
 // Remedies for unknown keys that other tools would accept, such as `env { … }` or `tls { enabled = true }`.
 import { replaceText, reword, type Diagnostic } from "../../diagnostics/code.ts";
 import { describe } from "../../diagnostics/describe.ts";
+import { existingFilesAt } from "../../diagnostics/spell.ts";
 import { didYouMean } from "../../diagnostics/wording.ts";
 import { excerpt } from "../../syntax/problem.ts";
 import { reservedDirectives } from "../../targets/directives.ts";
@@ -18,6 +19,7 @@ export function explainUnknownKey(diagnostic: Diagnostic, item: Item): Diagnosti
     explainFeatureAsSection(diagnostic, item) ??
     explainWrapperSection(diagnostic, item) ??
     explainReservedDirective(diagnostic, item) ??
+    explainAuthentication(diagnostic, item) ??
     explainSynonym(diagnostic, item)
   );
 }
@@ -74,6 +76,16 @@ function explainReservedDirective(diagnostic: Diagnostic, { syntax, section }: I
   if (diagnostic.code.severity !== "error") return reword(diagnostic, { help });
   const message = `\`${syntax.key.text}\` is a systemd directive that mesosc manages, not a setting`;
   return reword(diagnostic, { message, help }, diagnostic.fix);
+}
+
+const authenticationKey = /^(?:auth|authentication|credentials|passwords?|sasl|username)$/i;
+
+/** `password = …` or `authentication = true` in an ensemble should be `users { … }`. */
+function explainAuthentication(diagnostic: Diagnostic, { syntax, section, declaration }: Item): Diagnostic | undefined {
+  if (declaration !== "ensemble" || section !== undefined || !authenticationKey.test(syntax.key.text)) return undefined;
+  if (existingFilesAt(syntax.span) !== undefined) return undefined;
+  const help = 'to require a password from clients, write `users { NAME = secret("env:PASSWORD") }`';
+  return reword(diagnostic, { help });
 }
 
 /** What other tools call a key. A row without `section` is about the name of a section itself. */

@@ -49,6 +49,10 @@ export const compile: CliCommand = {
   run,
 };
 
+const firstRoleHint = `note: the cluster has no roles, so there are no files to generate
+  declare nodes and a role, such as \`node zk[1..3] at 10.0.0.[1..3]\` and \`ensemble main on zk[1..3]\`
+`;
+
 // The operations are loaded only for a playbook.
 const loadPlaybookCompiler = async () =>
   (await import("../../../operations/output/compile-playbook.ts")).compilePlaybook;
@@ -99,6 +103,7 @@ async function run(cli: CliContext, { operands: [file], flags }: Call): Promise<
   // 5. Update the records that accompany the output. This comes last, because a failed compile must change nothing.
   playbook?.ensureStateFile();
   keepKeyOfDeployable(opened, analysis, format);
+  if (analysis.checked.roles.length === 0) cli.stderr.write(firstRoleHint);
   warnIfNamedLikeSnapshot(cli, flags, opened);
   warnAboutOutdatedNodes(cli, opened, output);
   playbook?.recordSources();

@@ -51,10 +51,10 @@ test("the remedies are in the order in which most operators try them", () => {
   const targets = targetsUntil("mesos", "1.11.0-0.9.0");
   const remedies = (os: string) => help("cgroups-unsupported", cluster(`os = ${os}`, agents), { targets });
   expect(remedies("rhel9")).toBe(
-    "use version 1.11.0-0.5.1 or newer (set `versions { mesos = 1.11.0-0.5.1 }` in the cluster block, and remove its overrides) with `packaging = aventer` (no package for Red Hat Enterprise Linux 9), or boot with the kernel options `systemd.unified_cgroup_hierarchy=0 systemd.legacy_systemd_cgroup_controller=1` and set `cgroups = v1`, or remove `isolation`",
+    "use version 1.11.0-0.5.1 or newer (set `versions { mesos = 1.11.0-0.5.1 }` in the cluster block, and remove its overrides) with `packaging = aventer` in masters and agents (no package for Red Hat Enterprise Linux 9), or boot with the kernel options `systemd.unified_cgroup_hierarchy=0 systemd.legacy_systemd_cgroup_controller=1` and set `cgroups = v1`, or remove `isolation`",
   );
   expect(remedies("rhel10")).toBe(
-    "use version 1.11.0-0.5.1 or newer (set `versions { mesos = 1.11.0-0.5.1 }` in the cluster block, and remove its overrides) with `packaging = aventer` (no package for Red Hat Enterprise Linux 10), or remove `isolation`",
+    "use version 1.11.0-0.5.1 or newer (set `versions { mesos = 1.11.0-0.5.1 }` in the cluster block, and remove its overrides) with `packaging = aventer` in masters and agents (no package for Red Hat Enterprise Linux 10), or remove `isolation`",
   );
 });
 

@@ -65,3 +65,19 @@ test.each([
   expect(check(first)).toHaveLength(1);
   expect(check(`${first}  ${second}`)).toEqual([]);
 });
+
+test.each([
+  ["1.8.218", "u:${pw}@", "", 1],
+  ["1.8.218", "u:${pw}@", "zk = main/marathon", 1],
+  ["1.8.218", "u:${pw}@", 'zk = "v:${pw}@main/marathon"', 0],
+  ["1.8.218", "", "", 0],
+  ["1.1.7", "u:${pw}@", "", 0],
+])("Marathon %s, with %j in the masters' URL and %j, has %i notices about its state", (version, login, own, count) => {
+  const text = `cluster c { versions { mesos = 1.5.0  marathon = ${version} } }
+let pw = secret("env:NAME")
+masters on m[1..3] { zk = "${login}main/mesos" }
+framework marathon on m[1..2] { ${own} }`;
+  const notice =
+    "the masters' ZooKeeper credentials don't protect the state of framework marathon; add credentials to its own `zk`";
+  expect(messages("framework-insecure", text, given)).toEqual(Array.from({ length: count }, () => notice));
+});

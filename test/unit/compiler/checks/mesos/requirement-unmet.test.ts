@@ -80,3 +80,10 @@ test("Mesos doesn't support SASL for ZooKeeper", () => {
     `${needs} agent 1.5.0 does not support`,
   ]);
 });
+
+test("the message names `users` if that section requires SASL", () => {
+  const ensemble = 'ensemble main on m[1..3] { users { mesos = secret("env:OPS") } }';
+  expect(found("mesos = 1.5.0  zookeeper = 3.8.0", "", ensemble)).toEqual([
+    "`users` of ensemble main requires SASL for ZooKeeper, which Mesos master 1.5.0 does not support",
+  ]);
+});

@@ -169,3 +169,12 @@ test("a daemon's own files don't get the error", async () => {
   expect(results + messages).not.toContain("firewall-missing");
   expect(exitCode).toBe(0);
 });
+
+test("the help indents the steps of an alternative", () => {
+  const lines = findings(`${ensemble}client kafka`)[0]?.help?.split("\n");
+  expect(lines).toEqual([
+    "set `firewall = nftables` in the cluster block,",
+    "  and give client kafka IP addresses (such as `at 10.30.0.0/24`);",
+    expect.stringMatching(/^or set `firewall = none`/),
+  ]);
+});

@@ -169,3 +169,11 @@ describe("an ensemble without a `firewall` setting", () => {
     ]);
   });
 });
+
+test("after `firewall = none`, the help mentions the firewall without its steps", () => {
+  const text = `cluster c { os = debian12  firewall = none }
+node z[1..3] at 10.0.0.[1..3]
+ensemble main on z* { ${users} }
+client kafka`;
+  expect(found(text)[0]?.help).toContain(";\nor switch to `firewall = nftables`;\nor if something else");
+});

@@ -121,3 +121,10 @@ test("only an explicit format removes the playbook", async () => {
   );
   expect((await mesosc(compile, { folder })).messages).toBe("");
 });
+
+test("a cluster without roles compiles, with a note about what to declare", async () => {
+  const folder = temporaryFolder({ "c.mesos": "cluster zk { os = ubuntu24.04 }" });
+  const { exitCode, messages } = await mesosc(compile, { folder });
+  expect(exitCode).toBe(0);
+  expect(messages).toContain("declare nodes and a role");
+});

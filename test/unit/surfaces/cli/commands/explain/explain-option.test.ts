@@ -188,3 +188,9 @@ test.each(["user", "version"])("the JSON for `%s` has both the setting and the o
     options: expect.arrayContaining([expect.objectContaining({ name })]),
   });
 });
+
+test("Marathon's `zk` shows a reference with credentials, and states a risk of adjacent versions once", async () => {
+  const { results } = await mesosc(["explain", "marathon", "zk"]);
+  expect(results).toContain('"marathon:${password}@main/marathon"');
+  expect(results.match(/if the password contains `@`/g)).toHaveLength(1);
+});
