@@ -6,7 +6,6 @@ import {
   assignment,
   assignments,
   clusterOwner,
-  describedAs,
   either,
   newValue,
   onEach,
@@ -27,8 +26,6 @@ import { serviceUser } from "../model/service-user.ts";
 import type { Platform } from "../targets/target.ts";
 
 interface Wording {
-  /** The number to show, if an older version than the one to set would do. */
-  readonly oldest?: Version;
   /** Follows the number, such as " or newer". */
   readonly qualifier?: string;
   /** Follows everything else. */
@@ -43,7 +40,7 @@ export function versionAdvice(
   cluster: Cluster,
   members: readonly [Member, ...Member[]],
   version: Version,
-  { oldest = version, qualifier = "", remark = "" }: Wording = {},
+  { qualifier = "", remark = "" }: Wording = {},
 ): Advice {
   const [first] = members;
   const { kind, target } = first.role;
@@ -72,7 +69,7 @@ export function versionAdvice(
     packaging && isInCluster ? advise`${packaging} in ${formatList(roles.map(roleTitle))}` : packaging,
     suggestMesosVersion(cluster, first, version),
   ].filter((each) => each !== undefined);
-  return advise`${describedAs(oldest, [setVersion])}${qualifier}${where}${requirements.length === 0 ? "" : " with "}${together(requirements)}${remark}`;
+  return advise`${setVersion}${qualifier}${where}${requirements.length === 0 ? "" : " with "}${together(requirements)}${remark}`;
 }
 
 function listRoles(members: readonly Member[]): readonly Role[] {
@@ -146,8 +143,7 @@ export function suggestVersion(
   const isVulnerable = canSet && advisoriesOf(member.role.target, best.version).length > 0;
   const series = releases.filter((each) => isVulnerable && seriesOf(each) === seriesOf(best.version));
   const { version, remark } = recommendedVersion([member], series.filter(isWorking).reverse()) ?? best;
-  const wording = allWork ? { oldest: best.version, qualifier: " or newer", remark } : { remark };
-  return versionAdvice(cluster, [member], version, wording);
+  return versionAdvice(cluster, [member], version, { qualifier: allWork ? " or newer" : "", remark });
 }
 
 /**

@@ -69,7 +69,7 @@ function* checkDemand(demand: Demand, by: Role, cluster: Cluster): Generator<Fin
       label: isPossible ? `requires ${needs}` : `no support for ${ability}`,
       help:
         example === undefined
-          ? (authentication ?? saslHelp(demand, by, cause.subject) ?? `otherwise ${otherwise}`)
+          ? (authentication ?? saslHelp(demand, by) ?? `otherwise ${otherwise}`)
           : targetAdvice(cluster, member, `add \`${example}\``),
       related: [{ span: cause.span, message: "required here" }],
     };
@@ -77,13 +77,13 @@ function* checkDemand(demand: Demand, by: Role, cluster: Cluster): Generator<Fin
 }
 
 /** For an ensemble that requires SASL. Mesos authenticates with the `digest` scheme, which the servers don't have to declare. */
-function saslHelp(demand: Demand, by: Role, cause: string): Advice | undefined {
+function saslHelp(demand: Demand, by: Role): Advice | undefined {
   const option = "sessionRequireClientSASLAuth";
   if (demand.if?.[0]?.option !== option || existingFilesAt(by) !== undefined) return undefined;
   const optional = assignment(by, option, "false");
-  return advise`remove ${cause}, or make authentication optional with ${optional};
+  return advise`make authentication optional with ${optional} in ${roleTitle(by)};
 otherwise ${demand.otherwise};
-to protect the masters' znodes, write credentials in their \`zk\`, as in \`"mesos:\${password}@${by.name}/mesos"\`; these need no entry in \`users\``;
+to protect the masters' znodes, write credentials in their \`zk\`, as in \`"mesos:\${password}@${by.name}/mesos"\`; that works without \`users\``;
 }
 
 /** The setting or variable that causes a demand, such as `authenticate_agents = true`, or else the role itself. */

@@ -84,7 +84,7 @@ const authenticationKey = /^(?:auth|authentication|credentials|passwords?|sasl|u
 function explainAuthentication(diagnostic: Diagnostic, { syntax, section, declaration }: Item): Diagnostic | undefined {
   if (declaration !== "ensemble" || section !== undefined || !authenticationKey.test(syntax.key.text)) return undefined;
   if (existingFilesAt(syntax.span) !== undefined) return undefined;
-  const help = 'to require a password from clients, write `users { NAME = secret("env:PASSWORD") }`';
+  const help = 'to require a password from clients, write `users { USER = secret("env:NAME") }`';
   return reword(diagnostic, { help });
 }
 

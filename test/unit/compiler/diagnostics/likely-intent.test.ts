@@ -43,8 +43,8 @@ test.each([
   ["configuration of Kafka", ensemble("zookeeper.connection.timeout.ms = 30000")],
   ["configuration of Solr", ensemble("ZK_CLIENT_TIMEOUT = 30000")],
   ["configuration of HBase", ensemble("hbase.zookeeper.quorum = m1")],
-  ["`users { NAME = ", ensemble('password = "hunter2"')],
-  ["`users { NAME = ", ensemble("authentication = true")],
+  ["`users { USER = ", ensemble('password = "hunter2"')],
+  ["`users { USER = ", ensemble("authentication = true")],
   ["`none` if something else restricts the ports", ensemble("", "", "debian12  firewall = ufw")],
   ["`none` if something else restricts the ports", ensemble("", "", "debian12  firewall = security_group")],
   [

@@ -58,6 +58,6 @@ test("libmesos comes from a Mesos package", () => {
 
 test("a distribution has only one version of its own package", () => {
   expect(found(cluster("os = ubuntu24.04", "mesos = 1.11.0"))).toContain(
-    "use ZooKeeper 3.9.3 or newer (set `version = 3.9.7` in ensemble main) with `packaging = tarball  user = zookeeper` (no package for Ubuntu 24.04)",
+    "use ZooKeeper 3.9.7 or newer (set `version = 3.9.7` in ensemble main) with `packaging = tarball  user = zookeeper` (no package for Ubuntu 24.04)",
   );
 });
