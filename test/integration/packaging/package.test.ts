@@ -62,8 +62,9 @@ test("the package runs offline, has its licenses, and supports code written for 
   const sources = ["fdad47d", "dbf0407"].map((release) => join(folder, `${release}.ts`));
   for (const source of sources) {
     const program = readFileSync(join(root, "fixtures/released", basename(source, ".ts"), "library.ts"), "utf8");
-    // The code is unchanged, but its cluster file follows the upgrade steps, which require the version of Mesos.
-    writeFileSync(source, program.replace("{ os = debian12 }", "{ os = debian12  versions { mesos = 1.11.0 } }"));
+    // The code is unchanged, but its cluster file follows the upgrade steps, which require `firewall` and the version of Mesos.
+    const withVersion = program.replace("{ os = debian12 }", "{ os = debian12  versions { mesos = 1.11.0 } }");
+    writeFileSync(source, withVersion.replace("os = debian12  versions", "os = debian12  firewall = none  versions"));
   }
   const flags = ["--strict", "--module", "nodenext", "--target", "es2022", "--lib", "es2022"];
   // These programs were written for TypeScript 5. It checks mesosc's declarations, but not its default library.

@@ -73,7 +73,12 @@ describe.skipIf(lacks("chromium"))("the website", () => {
     await complete("clu", "cluster with a ZooKeeper ensemble");
     for (let field = 1; field < 5; field++) await page.keyboard.press("Tab");
     await page.keyboard.insertText("10.0.0.[1..3]");
-    await page.keyboard.press("Tab");
+    for (const field of ["billing", "10.30.0.0/24", "10.9.0.0/24"]) {
+      await page.keyboard.press("Tab");
+      await page.keyboard.insertText(field);
+    }
+    await page.locator(".cm-line").nth(2).click();
+    await page.keyboard.press("End");
     await page.keyboard.insertText(' {\n  \n  jvm {\n    options = ["-Dn=${node.name}"]\n  }\n}');
     await page.locator(".cm-line").nth(3).click();
     await complete("hea", "jvm { heap = … }");
@@ -85,6 +90,8 @@ describe.skipIf(lacks("chromium"))("the website", () => {
       "    heap = 1GB",
       "  }",
       "}",
+      "client billing at 10.30.0.0/24 { zk = main/billing }",
+      "client operators at 10.9.0.0/24 { uses = [main] }",
     ]);
   });
 

@@ -12,7 +12,7 @@ import { certify } from "../../../e2e/boot/certificates.ts";
 import { eventually } from "../../../e2e/boot/eventually.ts";
 import { closeLabs, openLab, type Lab } from "../../../e2e/boot/lab.ts";
 
-const environment = { KAFKA_PASSWORD: "s3cret" };
+const environment = { KAFKA_PASSWORD: "s3cret", QUORUM_PASSWORD: "b3tween-servers" };
 const jaasFile = `Client { org.apache.zookeeper.server.auth.DigestLoginModule required username="kafka" password="s3cret"; };`;
 
 /**
