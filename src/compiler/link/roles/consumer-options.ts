@@ -33,9 +33,13 @@ export function deriveConsumerOptions(cluster: Cluster): void {
 function withClientPort(member: Member, uses: readonly PlaintextUse[]): Member {
   const [tls, port] = [featureOf(member, "tls"), member.settings.get("clientPort")];
   if (tls === undefined || port === undefined || !member.settings.has("secureClientPort")) return member;
+  if (isExplicit(member, "clientPort")) return member;
   if (uses.length === 0) {
     const how = "no plaintext port: with `tls = true`, nothing in the cluster file requires one";
-    return withOption(member, "clientPort", "0", { kind: "derived", how, from: [tls.span] });
+    // A loopback node has a derived `clientPortAddress`, and ZooKeeper doesn't start with the address of a closed port.
+    const settings = new Map(member.settings);
+    settings.delete("clientPortAddress");
+    return withOption({ ...member, settings }, "clientPort", "0", { kind: "derived", how, from: [tls.span] });
   }
   const how = `a plaintext port for ${formatList(uses.map(({ title }) => title))}`;
   return withOption(member, "clientPort", port.text, { kind: "derived", how, from: uses.map(({ span }) => span) });

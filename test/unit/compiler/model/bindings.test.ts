@@ -50,6 +50,12 @@ test.each([
   ["127.0.0.1", ensemble("clientPortAddress = 0.0.0.0"), "clientPortAddress=0.0.0.0"],
   // ZooKeeper doesn't start with the address of a closed port.
   ["127.0.0.1", ensemble("clientPort = 0  secureClientPort = 2281"), "secureClientPortAddress=127.0.0.1"],
+  ["127.0.0.1", ensemble("tls = true"), "secureClientPortAddress=127.0.0.1"],
+  [
+    "127.0.0.1",
+    ensemble("tls = true  clientPort = 2181"),
+    "clientPortAddress=127.0.0.1 secureClientPortAddress=127.0.0.1",
+  ],
   ["127.0.0.1", ensemble("admin.serverPort = 0"), "clientPortAddress=127.0.0.1 admin.serverAddress=127.0.0.1"],
   ["127.0.0.1", tarball("3.7.2", "metrics = true"), "clientPortAddress=127.0.0.1"],
   ["127.0.0.1", tarball("3.9.4", "metrics = true"), "clientPortAddress=127.0.0.1 metricsProvider.httpHost=127.0.0.1"],
