@@ -287,6 +287,8 @@ press("icluster<C-x><C-o>", "tx!")
 wait_for("syntax-error")
 if vim.snippet then vim.snippet.stop() end
 vim.cmd("2normal! A10.0.0.[1..3]")
+vim.cmd("4s# at \\\\+# at 10.30.0.0/24 #")
+vim.cmd("5s# at \\\\+# at 10.9.0.0/24 #")
 wait_for(nil)
 vim.cmd("normal! Gomasters on m*")
 wait_for("empty-selector")
@@ -296,14 +298,18 @@ end
 vim.lsp.buf.code_action()
 wait_for("syntax-error")
 vim.cmd("3normal! A10.0.1.[1..3]")
+wait_for("firewall-no-clients")
+vim.cmd("6s/main/main, masters/")
 wait_for(nil)
 vim.g.found = vim.fn.getline(1, "$")
 EOF`;
     expect(runVim(program, temporaryFolder(), script)).toEqual([
-      "cluster zk { os = debian13 }",
+      "cluster zk { os = debian13  firewall = nftables }",
       "node zk[1..3] at 10.0.0.[1..3]",
       "node m[1..3] at 10.0.1.[1..3]",
       "ensemble main on zk*",
+      "client app at 10.30.0.0/24 { zk = main/app }",
+      "client operators at 10.9.0.0/24 { uses = [main, masters] }",
       "masters on m*",
     ]);
   });

@@ -257,7 +257,11 @@ describe.skipIf(!isInstalled)("VS Code", () => {
     await complete("zoo", "cluster with a ZooKeeper ensemble");
     await press("Tab", "Tab", "Tab", "Tab");
     await page.keyboard.insertText("10.0.0.[1..3]");
-    await press("Escape", "Control+End");
+    await press("Tab", "Tab");
+    await page.keyboard.insertText("10.30.0.0/24");
+    await press("Tab");
+    await page.keyboard.insertText("10.9.0.0/24");
+    await press("Escape", "Control+Home", "ArrowDown", "ArrowDown", "End");
     await page.keyboard.insertText(" { ");
     await page.keyboard.insertText(" }");
     await press("ArrowLeft", "ArrowLeft");
@@ -274,13 +278,17 @@ describe.skipIf(!isInstalled)("VS Code", () => {
     await expectVisible(page.locator(".view-line", { hasText: /node\sm\[1/ }));
     await press("Control+Home", "ArrowDown", "ArrowDown", "End");
     await page.keyboard.insertText("10.0.1.[1..3]");
+    await press("Escape", "Control+End", "ArrowLeft", "ArrowLeft", "ArrowLeft");
+    await page.keyboard.insertText(", masters");
     await press("Control+s");
     await expect.poll(() => readFileSync(join(folder, "empty.mesos"), "utf8"), { timeout: 30_000 })
-      .toBe(`cluster zk { os = debian13 }
+      .toBe(`cluster zk { os = debian13  firewall = nftables }
 node zk[1..3] at 10.0.0.[1..3]
 node m[1..3] at 10.0.1.[1..3]
 ensemble main on zk* { service { open_files = 4096  MemoryMax = 8GB } }
-masters on m*`);
+masters on m*
+client app at 10.30.0.0/24 { zk = main/app }
+client operators at 10.9.0.0/24 { uses = [main, masters] }`);
     await page.locator(".squiggly-error").waitFor({ state: "detached" });
   });
 
