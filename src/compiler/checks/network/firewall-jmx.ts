@@ -16,6 +16,7 @@ import { portsOf, rmiPortProperty } from "../../model/network/ports.ts";
 import { mayHideProperty } from "../../model/option-values.ts";
 import { roleTitle } from "../../model/role-title.ts";
 import { declareCheck, type Finding } from "../check.ts";
+import { addSetting } from "../fixes.ts";
 
 export default declareCheck({
   code: "firewall-jmx",
@@ -50,13 +51,17 @@ function findingsFor(member: Member): readonly Finding[] {
   if (isBoundToLoopback(registry)) return [];
   if (options.has(`-D${rmiPortProperty}`) || mayHideProperty(member, rmiPortProperty)) return [];
   // A variable that holds JVM options can't be combined with `jvm { options }`.
-  const place = scriptVariableOf(member) ?? "jvm { options }";
+  const variable = scriptVariableOf(member);
+  const option = `"-D${rmiPortProperty}=${registry.port}"`;
+  // A new section would repeat an existing one, or replace its options.
+  const canAddSection = variable === undefined && member.role.members.every(({ jvm }) => jvm.size === 0);
   return [
     {
       span: registry.span,
       message: `JMX of ${roleTitle(member.role)} accepts remote connections on a random port in addition to ${registry.port}`,
       label: "only the registry's port",
-      help: `add "-D${rmiPortProperty}=${registry.port}" to \`${place}\``,
+      help: `add ${option} to \`${variable ?? "jvm { options }"}\``,
+      fix: canAddSection ? addSetting(member.role, `jvm { options = [${option}] }`) : undefined,
     },
   ];
 }
