@@ -68,6 +68,14 @@ const exceptions: Readonly<Record<string, Readonly<Record<string, readonly strin
     "zookeeper/messages.yaml": ["remove `datadir.autocreate`"],
     "decisions/firewall.py": ["delete it"],
   },
+  "the file is a generated script, which the next rollout restores": {
+    "docs/firewall.md": [
+      "rm /etc/mesosc/*.firewall-guard.sh",
+      "rm /etc/mesosc/zookeeper.firewall-guard.sh",
+      "delete its guard",
+    ],
+    "firewall/guard.hbs": ["rm {{guardPath}}"],
+  },
   "the files are in the checkout or in a cache, not on a host": {
     "docs/secrets.md": ["rm --cached"],
     "certs/codes.ts": ["rm --cached"],
