@@ -6,7 +6,6 @@ export type FixException = string | readonly [code: string, text: RegExp];
 export const fixExceptions: Readonly<Record<string, readonly FixException[]>> = {
   "the help names several alternatives": [
     "address-unmapped",
-    "authentication-incomplete",
     "certificates-invalid",
     "cluster-overlap",
     "credentials-mismatch",

@@ -1,4 +1,5 @@
 // Compiles a cluster and imports the files of its nodes.
+import { expect } from "vitest";
 import { storeOf } from "../../src/readers/hosts/files/node-files.ts";
 import { generate } from "../../src/compiler/generate/generate.ts";
 import { importCluster, type ImportResult } from "../../src/readers/import/import-cluster.ts";
@@ -23,4 +24,10 @@ export function generatedHosts(cluster: CheckedCluster): readonly NodeSource[] {
 
 export function importAgain(cluster: CheckedCluster): Promise<ImportResult> {
   return importCluster(generatedHosts(cluster), { name: cluster.name, targets });
+}
+
+/** The clients of a firewall are the only thing that import asks for instead of recovering it. */
+export function expectedQuestions({ nodes }: CheckedCluster): readonly unknown[] {
+  const hasFirewall = nodes.some(({ firewall }) => firewall !== undefined);
+  return hasFirewall ? [expect.stringMatching(/^Which clients does the firewall on .* admit\?/)] : [];
 }

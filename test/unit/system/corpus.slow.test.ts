@@ -5,7 +5,7 @@ import { recordOf } from "../../../src/compiler/record/record-of.ts";
 import { analysisOf } from "../../helpers/analyze.ts";
 import { corpus } from "../../helpers/corpus.ts";
 import { fewOf } from "../../helpers/fuzz.ts";
-import { importAgain } from "../../helpers/import-again.ts";
+import { expectedQuestions, importAgain } from "../../helpers/import-again.ts";
 import { targets } from "../../helpers/init.ts";
 import { differences } from "../compiler/record/read-back.ts";
 import { digestOf, readServiceLines, stored } from "../compiler/record/state-lines.ts";
@@ -41,11 +41,9 @@ const withServices = clusters.filter(({ checked }) => checked.roles.some(({ memb
 
 test.each(withServices)("import preserves the meaning: $name", async ({ checked }) => {
   const { comparison, questions, diagnostics, text, skipped } = await importAgain(checked);
-  expect(questions).toEqual([]);
-  // A firewall is the only thing that import reports instead of recovering.
-  const hasFirewall = checked.nodes.some(({ firewall }) => firewall !== undefined);
+  expect(questions).toEqual(expectedQuestions(checked));
   const reasons = skipped.map(({ reason }) => reason).filter((reason) => !reason.startsWith("invisible characters"));
-  expect([...new Set(reasons)], text).toEqual(hasFirewall ? [expect.stringContaining("recover a firewall")] : []);
+  expect([...new Set(reasons)], text).toEqual([]);
   const errors = diagnostics.filter(({ code }) => code.severity === "error").map(({ code }) => code.code);
   expect(errors, text).toEqual([]);
   const different = comparison?.filter((each) => each.differences.length > 0);

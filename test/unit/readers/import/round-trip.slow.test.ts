@@ -54,7 +54,12 @@ test("options from a JSON file and from variables without a common prefix, and n
     }
 
     masters on m1 { zk = main/mesos }
-    framework m3s on m1 { MESOS_MASTER = "leader.mesos:5050"  K3S_TOKEN = unset  DS_MYSQL_PASSWORD = unset }
+
+    framework m3s on m1 {
+      MESOS_MASTER      = "leader.mesos:5050"
+      DS_MYSQL_PASSWORD = unset
+      K3S_TOKEN         = unset
+    }
 
     framework mesos-dns on m1 {
       zk        = main/mesos

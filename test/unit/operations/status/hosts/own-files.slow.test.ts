@@ -8,7 +8,7 @@ import { mesosc } from "../../../../helpers/cli.ts";
 import { analysisOf, type Given } from "../../../../helpers/analyze.ts";
 import { shownClusters } from "../../../../helpers/doc-pages.ts";
 import { fewOf } from "../../../../helpers/fuzz.ts";
-import { importAgain } from "../../../../helpers/import-again.ts";
+import { expectedQuestions, importAgain } from "../../../../helpers/import-again.ts";
 import { targets } from "../../../../helpers/init.ts";
 import { expectInSync } from "../in-sync.ts";
 
@@ -18,7 +18,7 @@ async function expectRecognized(cluster: CheckedCluster | undefined): Promise<vo
   if (cluster === undefined) throw new Error("the cluster file has errors");
   await expectInSync(cluster);
   const { comparison, questions, text } = await importAgain(cluster);
-  expect(questions, text).toEqual([]);
+  expect(questions, text).toEqual(expectedQuestions(cluster));
   expect(
     comparison?.flatMap(({ differences }) => differences),
     text,
