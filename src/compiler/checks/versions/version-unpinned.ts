@@ -1,7 +1,7 @@
 // version-unpinned: a daemon whose version the cluster file has to state, but doesn't.
 import { groupBy } from "../../../support/group-by.ts";
 import { compareVersions } from "../../catalog/version.ts";
-import { advise, clusterOwner, either, newValue, type Advice } from "../../diagnostics/advice.ts";
+import { advise, clusterOwner, either, newValue, onEach, type Advice } from "../../diagnostics/advice.ts";
 import { replaceText, type Fix } from "../../diagnostics/code.ts";
 import { joinNames } from "../../link/names/collapse-ranges.ts";
 import { membersOf, type Cluster, type Member } from "../../model/cluster.ts";
@@ -45,14 +45,14 @@ ensemble main on z[1..3] { packaging = tarball  user = zookeeper }
       const fix = pinAssumed(cluster, member, ofProgram);
       const unsafePackage = `${node.platform.title} packages ${title}, which can lose acknowledged writes and has no setting to prevent that`;
       if (member.ignoredVersion !== undefined) {
+        // Several ensembles can share the version in the cluster block.
+        const roles = [...new Set(use.members.map((each) => each.role))];
+        const packaged = onEach(roles, (each) => newValue(each, "version", release));
         yield {
           span: member.ignoredVersion,
           message: unsafePackage,
           label: `${release} would run instead`,
-          help: either(
-            [advise`use ${current}`, advise`accept the risk with ${newValue(role, "version", release)}`],
-            ";\nor ",
-          ),
+          help: either([advise`use ${current}`, advise`accept the risk with ${packaged}`], ";\nor "),
           fix,
         };
       } else if (isDeterminedByPackage(use)) {

@@ -13,6 +13,7 @@ import { backupArchive } from "../../../../helpers/backup-archive.ts";
 import { mesosc } from "../../../../helpers/cli.ts";
 import { testMessages } from "../../../../helpers/findings.ts";
 import { strictFolder } from "../../../../helpers/folder.ts";
+import { followHelp } from "../../../../helpers/follow-help.ts";
 import { openTexts } from "../../../surfaces/lsp/in-memory.ts";
 
 const strict = { settings: settingsWith("os-assumed", "version-unpinned") };
@@ -153,4 +154,15 @@ test("an `allow` comment and mesosc.json can accept the assumptions", async () =
     "mesosc.json": '{ "severities": { "version-unpinned": "off" } }',
   });
   expect(await mesosc(["check"], { folder })).toMatchObject({ exitCode: 0 });
+});
+
+test("each answer of the help covers all ensembles that share a version", () => {
+  const text = `cluster c { os = debian10  firewall = none  versions { zookeeper = 3.8.0 } }
+node m[1..3] at 10.0.0.[1..3]
+node z[1..3] at 10.0.1.[1..3]
+ensemble main on m*
+ensemble other on z*
+`;
+  const outcomes = followHelp({ "cluster.mesos": text }, {}, (code) => code === "version-unpinned");
+  expect(outcomes).toMatchObject([{ applications: 2, faults: [] }]);
 });
