@@ -23,6 +23,7 @@ const fixable: readonly string[] = [
   "ensemble-single",
   "environment-unknown",
   "field-unknown",
+  "firewall-jmx",
   "firewall-missing",
   "framework-single",
   "hostname-duplicate",
