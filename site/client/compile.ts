@@ -5,6 +5,7 @@ import type { Cluster } from "../../src/compiler/model/cluster.ts";
 import { drawCluster } from "../../src/surfaces/graph/draw-cluster.ts";
 import type { Theme } from "../../src/surfaces/graph/style.ts";
 import { memoryDisk } from "../../src/surfaces/library/memory-disk.ts";
+import { comparingWith } from "../../src/operations/plan/verdict.ts";
 import { planChange } from "../../src/operations/plan/plan.ts";
 import { printPlan } from "../../src/operations/plan/output/print-plan.ts";
 import { recordOf } from "../../src/compiler/record/record-of.ts";
@@ -52,15 +53,15 @@ export async function compile({ state, node: wanted, theme }: CompileRequest): P
   const previous = deployed && isSameCluster(deployed, current.cluster) ? recordOf(deployed) : undefined;
   const analysis = previous === undefined ? current : await analysisOf(files, file, previous);
   const picture = drawCluster(analysis, { theme });
-  if (analysis.checked === undefined) return { picture, result: undefined };
-  const trees = generate(analysis.checked);
+  if (analysis.valid === undefined) return { picture, result: undefined };
+  const trees = generate(analysis.valid);
   const node = trees.nodeNames.find((name) => name === wanted) ?? trees.nodeNames[0] ?? "";
   const tree = Array.from(trees.nodes()).find((each) => each.node === node);
   const shown = (tree?.files ?? []).map(({ kind, path, content }) => ({
     path,
     text: kind === "link" ? `→ ${mask(content)}\n` : mask(content),
   }));
-  const plan = printPlan(planChange(previous ?? recordOf(analysis.checked), analysis.checked, analysis), "markdown");
+  const plan = printPlan(planChange(previous ?? recordOf(analysis.valid), analysis.valid, analysis), "markdown");
   return { picture, result: { nodes: trees.nodeNames, node, files: shown, plan, before: previous ? before : text } };
 }
 
@@ -80,7 +81,7 @@ function analysisOf(files: State["files"], file: string, previous?: ClusterRecor
     targetFolders: [],
     environment: {},
     standardInput: () => "",
-    previous,
+    comparisonOf: () => previous && comparingWith([{ record: previous }]),
   });
 }
 

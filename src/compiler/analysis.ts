@@ -1,7 +1,7 @@
 // Parses, links and checks a cluster file. All input is passed in, so nothing here reads the disk.
-import { checks } from "./checks/checks.ts";
+import { checksOfOneState } from "./checks/checks.ts";
 import { dropRolesWithErrors } from "./checks/drop-roles-with-errors.ts";
-import { chooseEarlierState, withEarlierState, type History } from "./checks/history.ts";
+import { chooseEarlierState, type Candidate, type History } from "./checks/history.ts";
 import { compareWithBase } from "./checks/inherited/compare-with-base.ts";
 import type { Diagnostic } from "./diagnostics/code.ts";
 import { withMaskedPasswords } from "./diagnostics/mask-passwords.ts";
@@ -16,7 +16,7 @@ import { withCutValues } from "./link/values/cut-values.ts";
 import { withJsonLocation } from "./link/values/json-file.ts";
 import type { CheckedCluster, Cluster } from "./model/cluster.ts";
 import type { ClusterRecord } from "./record/record.ts";
-import { isError, report, type RawDiagnostics } from "./reporting.ts";
+import { isError, isOwnError, report, type ChangeFindings, type RawDiagnostics, type Report } from "./reporting.ts";
 import { noSettings, type Settings } from "./settings/settings.ts";
 import type { FileSyntax } from "./syntax/syntax.ts";
 import type { Targets } from "./targets/target.ts";
@@ -31,10 +31,8 @@ export interface AnalysisInput {
   readonly targets: Targets;
   /** Errors in the targets, found while loading them. */
   readonly targetDiagnostics: readonly Diagnostic[];
-  /** The deployed state, if it is known. */
-  readonly previous: ClusterRecord | undefined;
-  /** An output directory or a snapshot. It takes the place of `previous` if it belongs to this cluster. */
-  readonly history?: History | undefined;
+  /** Without it, the cluster is checked by itself. */
+  readonly comparison?: Comparison | undefined;
   /** The mesosc.json that applies to the cluster file. */
   readonly settings?: Settings;
   /** Makes a missing secret an error, as compiling requires. Otherwise, checks that need its value are skipped. */
@@ -46,17 +44,34 @@ export interface AnalysisInput {
   readonly acceptsAssumptions?: boolean | readonly string[] | undefined;
 }
 
+/** The verdict on a change requires the planner, which the compiler can't import. So `comparingWith` in verdict.ts creates this. */
+export interface Comparison {
+  /** The stored states, in the order of preference. */
+  readonly candidates: readonly Candidate[];
+  readonly judge: (history: History, subject: Subject) => Review;
+}
+
+/** A cluster whose change is judged. */
+export interface Subject extends Pick<AnalysisInput, "host" | "targets"> {
+  readonly cluster: Cluster | undefined;
+  /** The report of all diagnostics, with these findings about the change among them. */
+  readonly review: (change?: ChangeFindings) => Review;
+}
+
+export interface Review extends Report {
+  /** The cluster, if it has no errors of its own. The change to it may still be blocked. */
+  readonly valid: CheckedCluster | undefined;
+}
+
 /**
  * The assumptions that `export` and `graph` accept. Without `firewall`, the cluster has none, whereas a missing version or server
  * ID would make them present a guess as a fact.
  */
 export const exactAssumptions: readonly string[] = ["firewall-missing"];
 
-export interface Analysis extends Linked {
-  /** Sorted by position. Excludes diagnostics that an `allow` comment suppresses. */
-  readonly diagnostics: readonly Diagnostic[];
-  /** The suppressed diagnostics, with their reasons. */
-  readonly allowed: readonly Diagnostic[];
+export interface Analysis extends Linked, Review, Pick<Subject, "review"> {
+  /** The earlier state that the cluster was compared with. */
+  readonly history: History | undefined;
   /** The main file, followed by the included files. */
   readonly sources: readonly Source[];
   readonly files: readonly FileSyntax[];
@@ -77,45 +92,49 @@ export interface Analysis extends Linked {
 /** Never throws for invalid input. Each stage continues with the valid parts, so that one run reports as many errors as it can. */
 export function analyze(input: AnalysisInput): Analysis {
   const analysis = analyzeUnmasked(input);
-  const { diagnostics, allowed, sources, definitions, cluster } = analysis;
+  const { review } = analysis;
+  return { ...analysis, ...mask(analysis, analysis), review: (change) => mask(review(change), analysis) };
+}
+
+function mask({ diagnostics, allowed, valid }: Review, { sources, definitions, cluster }: Analysis): Review {
   const flags = [...definitions.values()].map(({ span }) => span.source);
   const daemons = [...new Set(cluster?.roles.map(({ target }) => target))];
   const isSensitive = (name: string): boolean => daemons.some(({ options }) => options.get(name)?.sensitive === true);
   const masked = withMaskedPasswords([...diagnostics, ...allowed], [...sources, ...flags], isSensitive);
-  return { ...analysis, diagnostics: masked.slice(0, diagnostics.length), allowed: masked.slice(diagnostics.length) };
+  return { valid, diagnostics: masked.slice(0, diagnostics.length), allowed: masked.slice(diagnostics.length) };
 }
 
 /**
- * For a command that checks the cluster file before it compares. If that fails for a missing statement, the earlier state may
+ * For a command that checks the cluster file before it compares. If that has failed for a missing statement, the earlier state may
  * have better advice: after `zk[1..3]` became `zk[1,3,4]`, `myid-changed` has the IDs that `myid-positional` can only ask for.
  * Never turns a failed analysis into a successful one.
  */
-export async function withAdviceFromHistory(
-  analysis: Analysis,
-  readHistory: (cluster: Cluster) => Promise<History | undefined> | undefined,
-): Promise<Analysis> {
-  const { cluster, diagnostics, input } = analysis;
-  const lacksStatement = diagnostics.filter(isError).some(({ code }) => code.isAssumption === true);
-  const history = cluster !== undefined && lacksStatement ? await readHistory(cluster) : undefined;
-  if (history === undefined) return analysis;
-  const compared = analyze({ ...input, history });
-  return compared.checked === undefined ? compared : analysis;
+export function analyzeAgain(alone: Analysis, comparison: Comparison | undefined): Analysis {
+  if (comparison === undefined) return alone;
+  const compared = analyze({ ...alone.input, comparison });
+  return alone.checked === undefined && compared.checked !== undefined ? alone : compared;
 }
 
 /** The diagnostics of a base are compared with those of the cluster, so neither can be masked yet. */
 function analyzeUnmasked(input: AnalysisInput): Analysis {
-  const { main, host, targets, settings = noSettings } = input;
+  const { main, host, targets, comparison, settings = noSettings } = input;
 
   const parsed = parse(input);
   const { files, includes } = parsed;
   const linked = link({ files, includes, mainSource: main.source }, targets, host);
   // Only now, because the cluster's name decides whether the history is its own.
-  const history = chooseEarlierState(input, linked.cluster);
-  const previous = history?.record;
-  const { cluster, bases, raw } = check(parsed, linked, { ...input, previous, history });
-  const { diagnostics, allowed } = report(raw, files, linked, { ...input, previous, settings });
-  // Only now, because `allow` comments and mesosc.json decide which diagnostics are errors.
-  const isValid = raw.isComplete && !diagnostics.some(isError);
+  const history =
+    linked.cluster &&
+    chooseEarlierState(comparison?.candidates ?? [], linked.cluster, targets, host.definitions.size > 0);
+  const { cluster, bases, raw } = check(parsed, linked, input, history?.record);
+  const review = (change?: ChangeFindings): Review => {
+    const found = report(raw, change, files, linked, { ...input, settings });
+    // Only now, because `allow` comments and mesosc.json decide which diagnostics are errors.
+    const isValid = raw.isComplete && !found.diagnostics.some(isOwnError);
+    return { ...found, valid: isValid ? (cluster as CheckedCluster) : undefined };
+  };
+  const { diagnostics, allowed, valid } =
+    history && comparison ? comparison.judge(history, { cluster, host, targets, review }) : review();
 
   return {
     ...linked,
@@ -124,7 +143,10 @@ function analyzeUnmasked(input: AnalysisInput): Analysis {
     sources: files.map(({ span }) => span.source),
     files,
     bases,
-    checked: isValid ? (cluster as CheckedCluster) : undefined,
+    checked: diagnostics.some(isError) ? undefined : valid,
+    valid,
+    history,
+    review,
     targets,
     settings,
     definitions: host.definitions,
@@ -152,11 +174,18 @@ interface Checked {
 }
 
 /** Runs the checks on the roles that were parsed and linked without errors, and compares the cluster with its bases. */
-function check(parsed: Parsed, linked: Linked, input: AnalysisInput, selected = checks): Checked {
+function check(
+  parsed: Parsed,
+  linked: Linked,
+  input: AnalysisInput,
+  previous?: ClusterRecord,
+  selected = checksOfOneState,
+): Checked {
   const syntaxErrors = parsed.diagnostics.filter(isError);
   const cluster = parsed.areErrorsLocal ? dropRolesWithErrors(linked, parsed.files, syntaxErrors) : undefined;
   const fromSource = collectSourceDiagnostics(parsed, linked, input);
-  const fromChecks = cluster === undefined ? [] : runChecks(selected, cluster, input);
+  const fromChecks =
+    cluster === undefined ? [] : selected.flatMap((each) => each.run(cluster, previous, input.host.pem));
   const isComplete = cluster !== undefined && !fromSource.some(isError);
 
   // In an include cycle, two clusters could be each other's base.
@@ -164,24 +193,16 @@ function check(parsed: Parsed, linked: Linked, input: AnalysisInput, selected = 
   const base = hasCycle ? undefined : analyzeBase(linked, input);
   const bases = base === undefined ? [] : [base, ...base.bases];
 
+  let clashes: readonly Diagnostic[] | undefined;
   const raw: RawDiagnostics = {
     isComplete,
     fromSource,
-    fromChecks,
+    fromChecks: fromChecks.map(withJsonLocation),
     fromComparingBases: isComplete ? bases.flatMap((each) => compareWithBase(linked, each)) : [],
     sharedWithBase: [...parsed.diagnostics, ...(base?.diagnostics ?? [])],
-    findFileClashes: () => (isComplete ? fileClashes(cluster) : []),
+    findFileClashes: () => (clashes ??= isComplete ? fileClashes(cluster) : []),
   };
   return { cluster, bases, raw };
-}
-
-function runChecks(
-  selected: typeof checks,
-  cluster: Cluster,
-  { previous, history, host }: AnalysisInput,
-): readonly Diagnostic[] {
-  const found = selected.flatMap((each) => each.run(cluster, previous, host.pem));
-  return withEarlierState(found.map(withJsonLocation), history, cluster);
 }
 
 /** The diagnostics of parsing and linking. */
@@ -202,7 +223,7 @@ function analyzeBase({ inheritance }: Linked, input: AnalysisInput): Analysis | 
   const main = inheritance?.base;
   if (main === undefined) return undefined;
   const host = { ...input.host, secret: () => undefined };
-  return analyzeUnmasked({ ...input, main, host, previous: undefined, history: undefined, needsSecrets: false });
+  return analyzeUnmasked({ ...input, main, host, comparison: undefined, needsSecrets: false });
 }
 
 interface Problems extends Pick<Checked, "cluster"> {
@@ -214,7 +235,7 @@ export function findProblems(input: AnalysisInput): Problems {
   const parsed = parse(input);
   const { files, includes } = parsed;
   const linked = link({ files, includes, mainSource: input.main.source }, input.targets, input.host);
-  const applicable = checks.filter(({ existingFiles }) => existingFiles !== false);
-  const { cluster, raw } = check(parsed, linked, input, applicable);
+  const applicable = checksOfOneState.filter(({ existingFiles }) => existingFiles !== false);
+  const { cluster, raw } = check(parsed, linked, input, undefined, applicable);
   return { cluster, diagnostics: [...raw.fromSource, ...raw.fromChecks] };
 }

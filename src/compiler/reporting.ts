@@ -1,6 +1,6 @@
 // Decides which diagnostics are reported, by applying `allow` comments and the severities in mesosc.json.
 import { applyAllows } from "./checks/apply-allows.ts";
-import { checks } from "./checks/checks.ts";
+import { checks, checksOfChanges } from "./checks/checks.ts";
 import { comparisonSkipped, portShared, stateShared } from "./checks/codes.ts";
 import { relocate } from "./checks/inherited/relocate.ts";
 import { knownCodes } from "./codes.generated.ts";
@@ -9,7 +9,6 @@ import { sortDiagnostics } from "./diagnostics/sort.ts";
 import { secretInSource, secretMissing, secretSuspected, type HardCodedSecret } from "./link/codes.ts";
 import type { Linked } from "./link/link.ts";
 import type { CompilerHost } from "./link/values/compiler-host.ts";
-import type { ClusterRecord } from "./record/record.ts";
 import { applySeverities, type Settings } from "./settings/settings.ts";
 import type { FileSyntax } from "./syntax/syntax.ts";
 
@@ -28,34 +27,47 @@ export interface RawDiagnostics {
   findFileClashes(): readonly Diagnostic[];
 }
 
+/** The result of comparing the cluster with its earlier state. */
+export interface ChangeFindings {
+  readonly found: readonly Diagnostic[];
+  /** The codes for which an `allow` comment is unused if there is no finding. */
+  readonly judged: readonly string[];
+}
+
 /** The parts of `AnalysisInput` that affect the report. */
 interface Options {
   readonly host: CompilerHost;
-  readonly previous: ClusterRecord | undefined;
   readonly settings: Settings;
   readonly needsSecrets?: boolean | undefined;
   readonly acceptsAssumptions?: boolean | readonly string[] | undefined;
 }
 
-interface Report {
+export interface Report {
+  /** Sorted by position. Excludes diagnostics that an `allow` comment suppresses. */
   readonly diagnostics: readonly Diagnostic[];
-  /** The diagnostics that an `allow` comment suppresses. */
+  /** The suppressed diagnostics, with their reasons. */
   readonly allowed: readonly Diagnostic[];
 }
 
-export function report(raw: RawDiagnostics, files: readonly FileSyntax[], linked: Linked, options: Options): Report {
+export function report(
+  raw: RawDiagnostics,
+  change: ChangeFindings | undefined,
+  files: readonly FileSyntax[],
+  linked: Linked,
+  options: Options,
+): Report {
   const { settings, acceptsAssumptions = false } = options;
-  const { diagnostics: unsuppressed, allowed } = applyComments(raw, files, linked, options);
+  const { diagnostics: unsuppressed, allowed } = applyComments(raw, change, files, linked, options);
   const isAccepted = ({ code }: Diagnostic): boolean =>
     code.isAssumption === true &&
     (typeof acceptsAssumptions === "boolean" ? acceptsAssumptions : acceptsAssumptions.includes(code.code));
   const diagnostics = unsuppressed.filter((each) => !isAccepted(each)).map(raisePublicPassword);
   // mesosc.json can lower an error, so that files are generated in spite of it.
-  const clashes = applySeverities(diagnostics, settings).some(isError) ? [] : raw.findFileClashes();
+  const clashes = applySeverities(diagnostics, settings).some(isOwnError) ? [] : raw.findFileClashes();
   const reported = applySeverities([...diagnostics, ...clashes, ...missingSecrets(linked, options)], settings);
 
   // Errors from parsing and linking prevent compiling, even if a comment or mesosc.json suppresses their code.
-  const reinstated = reported.some(isError) ? [] : raw.fromSource.filter(isError);
+  const reinstated = reported.some(isOwnError) ? [] : raw.fromSource.filter(isError);
   const stillAllowed = allowed.filter(({ data }) => !reinstated.some((error) => error.data === data));
   return {
     diagnostics: sortDiagnostics(hideInformationIfErrors([...settings.diagnostics, ...reinstated, ...reported])),
@@ -72,11 +84,18 @@ function raisePublicPassword(diagnostic: Diagnostic): Diagnostic {
 }
 
 /** Applies the comments of inherited files, moves the remaining diagnostics to the cluster's own files, and applies their comments. */
-function applyComments(raw: RawDiagnostics, files: readonly FileSyntax[], linked: Linked, options: Options): Report {
+function applyComments(
+  raw: RawDiagnostics,
+  change: ChangeFindings | undefined,
+  files: readonly FileSyntax[],
+  linked: Linked,
+  options: Options,
+): Report {
   const isInherited = ({ span }: FileSyntax): boolean => linked.inheritance?.sources.has(span.source) === true;
   const ownFiles = files.filter((file) => !isInherited(file));
 
-  const inherited = applyAllows(files.filter(isInherited), [...raw.fromSource, ...raw.fromChecks], {
+  const found = [...raw.fromSource, ...raw.fromChecks, ...(change?.found ?? [])];
+  const inherited = applyAllows(files.filter(isInherited), found, {
     codes: knownCodes,
     // An inherited comment is never reported as unused, because other clusters may need it.
     isComplete: false,
@@ -87,15 +106,15 @@ function applyComments(raw: RawDiagnostics, files: readonly FileSyntax[], linked
     codes: knownCodes,
     // A comment may refer to a check that was skipped because a secret is missing.
     isComplete: raw.isComplete && linked.missingSecrets.length === 0,
-    skipped: skippedCodes(options),
+    skipped: skippedCodes(change, options),
   });
   return { diagnostics: own.diagnostics, allowed: [...inherited.allowed, ...own.allowed] };
 }
 
 /** The codes that this analysis can't report, so an `allow` comment for one of them isn't unused. */
-function skippedCodes({ previous, host }: Options): ReadonlySet<string> {
+function skippedCodes(change: ChangeFindings | undefined, { host }: Options): ReadonlySet<string> {
   return new Set([
-    ...(previous === undefined ? comparingCodes : []),
+    ...changeCodes.filter((code) => change?.judged.includes(code) !== true),
     ...(host.pem === undefined ? certificateCodes : []),
     ...liveCodes,
     comparisonSkipped.code,
@@ -104,21 +123,28 @@ function skippedCodes({ previous, host }: Options): ReadonlySet<string> {
   ]);
 }
 
-/** Codes that compare with the deployed state, so they can't occur in a first compile. */
-const comparingCodes = checks.flatMap(({ code, comparesCompiles }) => (comparesCompiles === true ? [code] : []));
+/** The codes of a verdict on a change: those of the checks, and the planner's. */
+export const changeCodes: readonly string[] = [...checksOfChanges.map(({ code }) => code), ...codesIn("plan")];
 
 /** Whether the diagnostic comes from a comparison with the earlier state. */
 export function comparesStates({ code }: { readonly code: Pick<Code, "code"> }): boolean {
-  return comparingCodes.includes(code.code);
+  return changeCodes.includes(code.code);
+}
+
+/** An error that the cluster has whatever its earlier state. */
+export function isOwnError(diagnostic: Diagnostic): boolean {
+  return isError(diagnostic) && !comparesStates(diagnostic);
 }
 
 /** Codes that require a certificate reader. */
 const certificateCodes = checks.flatMap(({ code, readsCertificates }) => (readsCertificates === true ? [code] : []));
 
-/** Codes that only `preflight`, `status` and `plan` report. */
-const liveCodes = [...knownCodes].flatMap(([code, { layer }]) =>
-  ["preflight", "status", "plan"].includes(layer) ? [code] : [],
-);
+/** Codes that require running hosts. */
+const liveCodes = codesIn("preflight", "status");
+
+function codesIn(...layers: readonly string[]): readonly string[] {
+  return [...knownCodes].flatMap(([code, { layer }]) => (layers.includes(layer) ? [code] : []));
+}
 
 /** A missing secret is reported only if the command or mesosc.json requires secrets. */
 function missingSecrets(linked: Linked, { needsSecrets, settings, host }: Options): readonly Diagnostic[] {

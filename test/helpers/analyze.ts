@@ -2,6 +2,7 @@
 import type { Diagnostic, ExampleContext } from "../../src/compiler/diagnostics/code.ts";
 import type { FindFiles, FoundFile } from "../../src/compiler/link/includes.ts";
 import { readPem } from "../../src/support/pem.ts";
+import { comparingWith } from "../../src/operations/plan/verdict.ts";
 import { recordOf } from "../../src/compiler/record/record-of.ts";
 import type { ClusterRecord } from "../../src/compiler/record/record.ts";
 import { noSettings, type Settings } from "../../src/compiler/settings/settings.ts";
@@ -65,6 +66,7 @@ export function analysisOf(files: Files, given: Given = {}): Analysis {
   const [main] = found;
   if (main === undefined) throw new Error("at least one file is required");
   const secrets: Given = given.withoutSecrets === true ? {} : given;
+  const record = given.previous === undefined ? given.previousRecord : recordIn(given.previous);
   return analyze({
     main,
     find: findIn(found),
@@ -82,7 +84,7 @@ export function analysisOf(files: Files, given: Given = {}): Analysis {
     targetDiagnostics: [],
     settings: given.settings ?? defaultSettings,
     needsSecrets: given.withoutSecrets !== true,
-    previous: given.previous === undefined ? given.previousRecord : recordIn(given.previous),
+    comparison: record && comparingWith([{ record }]),
   });
 }
 

@@ -7,8 +7,8 @@ import { analysisOf } from "./analyze.ts";
 export function planBetween(before: string, after: string): Plan {
   const former = analysisOf(before).cluster;
   const analysis = analysisOf(after, { previous: before });
-  if (former === undefined || analysis.checked === undefined) throw new Error("the cluster has errors");
-  return planChange(recordOf(former), analysis.checked, analysis);
+  if (former === undefined || analysis.valid === undefined) throw new Error("the cluster has errors");
+  return planChange(recordOf(former), analysis.valid, analysis);
 }
 
 /** The steps of a change, followed by its unsafe effects, which start with `-` or `allowed`. */

@@ -25,9 +25,9 @@ const recordBefore = memoizeText((text) => {
 export function planOf({ name, before, after }: ClusterChange): Plan {
   const former = recordBefore(before);
   const analysis = analysisOf(after, { previousRecord: former });
-  if (former === undefined || analysis.checked === undefined) {
+  if (former === undefined || analysis.valid === undefined) {
     const errors = analysis.diagnostics.filter(({ code }) => code.severity === "error");
     throw new Error([name, ...errors.map(({ code, data }) => code.message(data as never))].join("\n"));
   }
-  return planChange(former, analysis.checked, analysis);
+  return planChange(former, analysis.valid, analysis);
 }

@@ -155,8 +155,6 @@ export interface Invalidation extends Conditional {
   readonly items?: NonEmpty<NonEmptyString>;
   /** Applies only if the option had a value before the change. */
   readonly ifWasSet?: true;
-  /** The effect loses neither data nor tasks, so `check` reports only a notice. */
-  readonly losesNothing?: true;
   /** Completes "restart, after which …". */
   readonly effect: NonEmptyString;
   /** The reason for the effect. */

@@ -34,10 +34,8 @@ export interface Finding extends Words {
    * so the finding stays a notice even if mesosc.json raises the severity of its code.
    */
   readonly isExplicit?: boolean;
-  /** Set for a change whose data a rollout moves safely by itself. It blocks no rollout, and is a notice in `check`. */
+  /** Set for a change whose data a rollout moves safely by itself. It is a notice, and so blocks nothing. */
   readonly isMovedByPlaybook?: boolean;
-  /** Set for a change that requires a manual step, but can't lose data or tasks. It is a notice in `check`. */
-  readonly losesNothing?: boolean;
   readonly fix?: Fix | undefined;
   readonly otherFix?: Fix | undefined;
 }
@@ -88,11 +86,14 @@ export function declareEnsembleCheck({
   });
 }
 
-/** Declares a check that compares the cluster with the deployed state or the previous compile. */
+/** Declares a check that compares the cluster with its earlier state. An error blocks the change, and a notice doesn't. */
 export function declareChangeCheck({
   compare,
   ...rule
-}: Omit<Rule, "existingFiles"> & { readonly compare: Find<[Cluster, ClusterRecord]> }): Check {
+}: Omit<Rule, "existingFiles"> & {
+  readonly severity: "error" | "information";
+  readonly compare: Find<[Cluster, ClusterRecord]>;
+}): Check {
   // Existing files have no earlier state to compare with.
   return makeCheck({ ...rule, existingFiles: false, comparesCompiles: true }, (cluster, previous) =>
     previous === undefined ? [] : compare(cluster, withCurrentRoles(cluster, previous)),
@@ -141,7 +142,9 @@ function makeCheck(rule: Rule, find: Find<[Cluster, ClusterRecord?, PemReader?]>
 }
 
 /** The check, with the properties that the finding overrides. */
-function codeFor(check: Check, { severity = check.severity, rank, isExplicit = false }: Finding): Check {
+function codeFor(check: Check, finding: Finding): Check {
+  const { rank, isExplicit = false, isMovedByPlaybook = false } = finding;
+  const severity = isMovedByPlaybook ? "information" : (finding.severity ?? check.severity);
   if (severity === check.severity && rank === undefined && !isExplicit) return check;
   return { ...check, severity, ...(rank !== undefined && { rank }), ...(isExplicit && { isNeverRaised: true }) };
 }

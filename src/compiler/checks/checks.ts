@@ -8,9 +8,14 @@
 //     check.ts                     turns the finding into a diagnostic, with the check's code and severity
 //     apply-allows.ts              suppresses it if the line has `# mesosc: allow ensemble-even REASON`
 //
-// The checks in changes/ also get the record of the previous compile. A check can run on existing files too, such as a zoo.cfg,
+// The checks in changes/ compare the cluster with its earlier state. A check can run on existing files too, such as a zoo.cfg,
 // which are imported as a cluster file in memory. `existingFilesAt` tells the two cases apart.
 import type { Check } from "./check.ts";
 import * as byName from "./list.generated.ts";
 
 export const checks: readonly Check[] = Object.values(byName);
+
+/** `judgeChange` runs these, and `analyze` runs the others. */
+export const checksOfChanges = checks.filter(({ comparesCompiles }) => comparesCompiles === true);
+
+export const checksOfOneState = checks.filter(({ comparesCompiles }) => comparesCompiles !== true);

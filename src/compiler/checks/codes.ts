@@ -59,7 +59,7 @@ export const comparisonSkipped = declare({
   code: "comparison-skipped",
   severity: "information",
   title: "unreadable earlier state",
-  why: `\`mesosc check\` and editors compare a cluster with its state file, out.deployed, or else with its last compile in out/. That is how they find unsafe changes, such as \`myid-changed\`. If either can't be read, they run only the other checks, so the cluster file may still contain an unsafe change.
+  why: `\`mesosc check\` and editors compare a cluster with its state file, out.deployed, or else with its last compile in out/, or else with its snapshot. That is how they find blocked changes, such as \`myid-changed\`. If that state can't be read, they run only the other checks, so the cluster file may still contain an unsafe change.
 
 The usual causes are a merge conflict, an interrupted compile, and a compile by a different user or by a newer version of mesosc.`,
   bad: {

@@ -2,7 +2,7 @@
 import { diagnose, type Diagnostic } from "../diagnostics/code.ts";
 import type { Cluster } from "../model/cluster.ts";
 import type { ClusterRecord } from "../record/record.ts";
-import type { Finding } from "./check.ts";
+import type { Targets } from "../targets/target.ts";
 import { comparisonSkipped } from "./codes.ts";
 
 /** Where an earlier state is stored. */
@@ -15,58 +15,51 @@ export type Origin =
 /** A stored state, which may belong to a different cluster. */
 export interface History {
   /** The name of the cluster that it belongs to. Undefined for an imported state, or if the name can't be read. */
-  readonly owner: string | undefined;
+  readonly owner?: string | undefined;
   /** Undefined if there is a `problem`. */
   readonly record?: ClusterRecord;
   /** Without it, findings don't name the state. */
   readonly origin?: Origin;
-  /** Why the directory or its state file can't be read. */
+  /** Why the state can't be read. */
   readonly problem?: { readonly code: string; readonly message: string; readonly help: string | undefined };
+  /** Each sentence names a part of the record that is unknown. */
+  readonly gaps?: readonly string[];
+  /** How to replace a last compile or a snapshot that was never deployed: "run `mesosc compile …`". */
+  readonly undo?: string | undefined;
   /**
-   * Why it was read. By default, it is `guessed`: all cluster files in one directory share the default output directory. A
-   * `named` history is the one that the command works on. A `forced` one is accepted even if the cluster was renamed.
+   * Why it was read. A `guessed` one was found beside the cluster file, but all cluster files in one directory share the default
+   * output directory. By default, it is the one that the user has `named`. A `forced` one applies even if the cluster was renamed.
    */
   readonly use?: "guessed" | "named" | "forced";
 }
 
-interface Candidates {
-  /** An earlier state that applies in any case, and that the caller names itself, as `plan` does. */
-  readonly previous: ClusterRecord | undefined;
-  readonly history?: History | undefined;
-  readonly host: { readonly definitions: ReadonlyMap<string, unknown> };
+/** A snapshot's record can only be recovered once the cluster is known, which `recover` does. */
+export interface Candidate extends History {
+  readonly recover?: (cluster: Cluster, targets: Targets) => Pick<History, "record" | "problem" | "gaps">;
 }
 
-/** Undefined if there is nothing to compare the cluster with. */
+/** The first candidate that belongs to the cluster. `hasVariables` is set for `-D`. */
 export function chooseEarlierState(
-  { previous, history, host }: Candidates,
-  cluster: Cluster | undefined,
+  candidates: readonly Candidate[],
+  cluster: Cluster,
+  targets: Targets,
+  hasVariables: boolean,
 ): History | undefined {
-  if (previous !== undefined) return { owner: previous.cluster, record: previous, use: "named" };
-  // Variables often select an environment, which has its own output directory.
-  if (isGuessed(history) && host.definitions.size > 0) return undefined;
-  return ownHistory(history, cluster);
+  // Variables often select an environment, which has its own output directory and its own snapshot.
+  const found = candidates.find((each) => !(hasVariables && each.use === "guessed") && belongsTo(each, cluster));
+  return found?.recover === undefined ? found : { ...found, ...found.recover(cluster, targets) };
 }
 
-/** Undefined if the history belongs to a different cluster. */
-export function ownHistory(history: History | undefined, cluster: Cluster | undefined): History | undefined {
-  return history !== undefined && cluster !== undefined && belongsTo(history, cluster) ? history : undefined;
-}
-
-function belongsTo({ owner, record, origin, use = "guessed" }: History, cluster: Cluster): boolean {
-  const hasSameName = owner === undefined || owner === cluster.name;
-  // A command that works on the history must also notice that all hosts are replaced.
-  if (record === undefined || use === "named") return hasSameName;
-  if (use === "guessed") return hasSameName && sharesHost(record, cluster);
+/** A state with the cluster's name applies even if no host remains, because that is the change that loses the most. */
+function belongsTo({ owner, record, origin, use }: History, cluster: Cluster): boolean {
+  if (owner === cluster.name) return true;
+  if (owner === undefined) return use !== "guessed" || record === undefined || sharesHost(record, cluster);
   // `--force` overwrites another cluster's files, but a playbook's plan still starts from the state file.
-  return origin?.kind === "state file" || sharesHost(record, cluster);
-}
-
-function isGuessed(history: History | undefined): boolean {
-  return (history?.use ?? "guessed") === "guessed";
+  return use === "forced" && record !== undefined && (origin?.kind === "state file" || sharesHost(record, cluster));
 }
 
 /** Names don't count if there are addresses, because staging often has the same node names as production. */
-export function sharesHost(record: ClusterRecord, { nodes }: Cluster): boolean {
+function sharesHost(record: ClusterRecord, { nodes }: Cluster): boolean {
   const hosts = new Set(nodes.map(({ name, address }) => address?.text ?? name));
   const names = new Set(nodes.map(({ name }) => name));
   return record.nodes.some(({ name, address }) => (address === undefined ? names.has(name) : hosts.has(address)));
@@ -90,37 +83,27 @@ export function describeOrigin(origin: Origin): string {
   }
 }
 
-/** Nothing is deleted: an output directory can have the user's own files, and the first rollout after an import needs the state file. */
-function suggestRefresh(origin: Origin): string | undefined {
-  const { kind, path } = origin;
-  if (kind === "state file")
-    return `if the change is already deployed, refresh that file with \`mesosc apply\`, or only its settings with \`mesosc status --save ${origin.directory}\``;
-  if (kind === "last compile")
-    return `if that compile was never deployed, move ${path}/ away, and compile the deployed version of the cluster file`;
-  if (kind === "snapshot") return "if it was never deployed, restore the snapshot of the deployed version from Git";
-  return undefined;
+/** Adds a note to each finding about a change: the earlier state, and what to do if the change is intended. */
+export function withEarlierState(found: readonly Diagnostic[], history: History): readonly Diagnostic[] {
+  const { origin } = history;
+  if (origin === undefined) return found;
+  return found.map((diagnostic) => {
+    const { code, severity } = diagnostic.code;
+    const accept = `to accept the consequences, add \`# mesosc: allow ${code} REASON\` above this line`;
+    const lines = [`compared with ${describeOrigin(origin)}`, suggestRefresh(history), severity === "error" && accept];
+    return { ...diagnostic, note: lines.filter(Boolean).join("\n") };
+  });
 }
 
-/** Adds the earlier state to the findings about changes, or reports that it is unreadable. */
-export function withEarlierState(
-  found: readonly Diagnostic[],
-  history: History | undefined,
-  { span }: Cluster,
-): readonly Diagnostic[] {
-  if (history === undefined) return found;
-  const { problem, origin } = history;
-  if (problem !== undefined) {
-    const message = `changes were not checked: ${problem.message}`;
-    const words = { message, label: "not compared with its earlier state", help: problem.help };
-    return [...found, diagnose(comparisonSkipped, span, words)];
-  }
-  const note = origin && [`compared with ${describeOrigin(origin)}`, suggestRefresh(origin)].filter(Boolean).join("\n");
-  return found.map((diagnostic) => {
-    const { code, data } = diagnostic;
-    if (code.comparesCompiles !== true) return diagnostic;
-    // A guessed state is often behind the hosts or ahead of them, so only a possible loss may fail `--strict`.
-    const { isMovedByPlaybook = false, losesNothing = false } = data as Finding;
-    const isNotice = isGuessed(history) && (isMovedByPlaybook || losesNothing);
-    return { ...diagnostic, code: isNotice ? { ...code, severity: "information" } : code, note };
-  });
+function suggestRefresh({ origin, undo }: History): string | undefined {
+  if (origin?.kind !== "state file") return undo && `if that version was never deployed, ${undo}`;
+  return `if the change is already deployed, refresh that file with \`mesosc apply\`, or only its settings with \`mesosc status --save ${origin.directory}\``;
+}
+
+/** Reports that the earlier state, or a part of it, can't be read. */
+export function reportUnreadable({ problem, gaps = [] }: History, { span }: Cluster): readonly Diagnostic[] {
+  const label = "not compared with its earlier state";
+  if (problem === undefined) return gaps.map((message) => diagnose(comparisonSkipped, span, { message, label }));
+  const message = `changes were not checked: ${problem.message}`;
+  return [diagnose(comparisonSkipped, span, { message, label, help: problem.help })];
 }

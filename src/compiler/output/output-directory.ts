@@ -5,7 +5,7 @@
 // unsafe changes.
 import { dirname, isAbsolute, join, relative, resolve } from "node:path";
 import type { Analysis } from "../analysis.ts";
-import { sharesHost, type History } from "../checks/history.ts";
+import type { History } from "../checks/history.ts";
 import { keepKey } from "../emit/digest.ts";
 import { isInside, physicalPath } from "../emit/system.ts";
 import { SOURCES } from "../emit/output.ts";
@@ -16,7 +16,6 @@ import { OutputError, outputProblem } from "../emit/problem.ts";
 import { readState, requireCluster } from "../emit/state-file.ts";
 import type { ClusterRecord } from "../record/record.ts";
 import { deployedRecord, type StateLine } from "../record/state-file.ts";
-import { comparesStates, isError } from "../reporting.ts";
 import { defaultOutputDirectory, defaultOutputOf, linkedBuiltinTargets } from "../workspace/workspace.ts";
 import { openOutput, readBaseline, toHistory, type OpenedOutput, type RecoverNode } from "./read-output.ts";
 import { UsageError, type CliContext } from "../cli-context.ts";
@@ -71,6 +70,11 @@ async function deployedOrCompiled(
   }
 }
 
+/** Playbooks with manifest format 1 wrote no state file, so the files in the output directory count as deployed. */
+export function deployedBaseline({ compiled, state, baseline }: OutputDirectory): ClusterRecord | undefined {
+  return state.length > 0 || compiled.manifest?.format === 1 ? baseline : undefined;
+}
+
 /** The baseline, for a command that writes the directory. */
 export function historyToReplace(output: OutputDirectory, force: boolean): History | undefined {
   const { folder, compiled, state, baseline } = output;
@@ -80,18 +84,14 @@ export function historyToReplace(output: OutputDirectory, force: boolean): Histo
 /** Throws if the directory or its state file belongs to a different cluster. */
 export function rejectOtherOutput(output: OutputDirectory, analysis: Analysis): void {
   rejectOutputOfBase(output, analysis);
-  const { compiled, state, baseline } = output;
-  const { cluster, diagnostics } = analysis;
-  const errors = diagnostics.filter(isError);
-  // A cluster file with errors of its own may lack its name or its nodes.
-  if (cluster === undefined || !errors.every(comparesStates)) return;
-  const found = compiled.manifest?.cluster ?? cluster.name;
-  const data = { directory: compiled.shown, found, cluster: cluster.name };
-  if (found !== cluster.name) throw new OutputError(outputProblem(otherCluster, data));
-  requireCluster(state, compiled.shown, cluster.name);
-  // The same name on other hosts can also mean that all hosts are replaced, so only a compile that fails anyway is refused.
-  if (errors.length > 0 && baseline !== undefined && !sharesHost(baseline, cluster))
-    throw new OutputError(outputProblem(otherCluster, data));
+  const { compiled, state } = output;
+  // A cluster file with errors of its own may lack its name.
+  const cluster = analysis.valid?.name;
+  if (cluster === undefined) return;
+  const found = compiled.manifest?.cluster ?? cluster;
+  if (found !== cluster)
+    throw new OutputError(outputProblem(otherCluster, { directory: compiled.shown, found, cluster }));
+  requireCluster(state, compiled.shown, cluster);
 }
 
 /**

@@ -1,6 +1,5 @@
 // Prints the diagnostics of a command other than `check`.
-import type { Analysis } from "../analysis.ts";
-import type { Diagnostic } from "../diagnostics/code.ts";
+import type { Report } from "../reporting.ts";
 import { describe } from "../diagnostics/describe.ts";
 import { printInOrder } from "../diagnostics/formats/text.ts";
 import { rankByHarm } from "../diagnostics/notices.ts";
@@ -8,20 +7,19 @@ import { escapeControls } from "../diagnostics/escape-controls.ts";
 import type { CliContext } from "../cli-context.ts";
 
 /**
- * Prints the analysis' diagnostics and those in `more`, the most harmful first, and then a summary. Suggestions and notices about
+ * Prints the analysis' diagnostics, the most harmful first, and then a summary. Suggestions and notices about
  * versions are left out. If there are such notices, `withVersions` adds one line for all of them:
  *
  *     note: the cluster runs ZooKeeper 3.4.6 (end of life, critical security advisories); run `mesosc check` for details
  */
 export function printDiagnostics(
   { stderr }: CliContext,
-  { diagnostics, allowed }: Analysis,
-  more: readonly Diagnostic[] = [],
+  { diagnostics, allowed }: Report,
   { withVersions = false }: { readonly withVersions?: boolean } = {},
 ): void {
   const { palette } = stderr;
   // The diagnostics that `allow` comments suppress are printed only if they are changes. The summary counts the errors.
-  const { inFull, versions } = rankByHarm([...diagnostics, ...more, ...allowed]);
+  const { inFull, versions } = rankByHarm([...diagnostics, ...allowed]);
   stderr.write(printInOrder(inFull, palette));
   if (!withVersions || versions === undefined) return;
   const { message, help = "" } = describe(versions);

@@ -98,11 +98,13 @@ function countByCode(diagnostics: readonly Diagnostic[]): (like: Diagnostic) => 
   return ({ code }) => groups.get(code.code)?.length ?? 0;
 }
 
-const stages = { syntax: 0, link: 1, checks: 2, generate: 3 };
+const stages = { syntax: 0, link: 1, checks: 2, generate: 3, plan: 4 };
 
 function findStage({ code }: Diagnostic): number {
   const layer = knownCodes.get(code.code)?.layer;
-  return layer === "syntax" || layer === "checks" || layer === "generate" ? stages[layer] : stages.link;
+  return layer === "syntax" || layer === "checks" || layer === "generate" || layer === "plan"
+    ? stages[layer]
+    : stages.link;
 }
 
 /** An error hides the later stages. The parser and the linker also skip input after an error, but checks are independent. */

@@ -8,11 +8,10 @@
 //
 // All reads go through a `Disk`, which is real-disk.ts for the command line. verify-fixes.ts and fix-all.ts then apply fixes in
 // memory, and analyze the result again.
-import { dirname, join, resolve } from "node:path";
-import { analyze, type Analysis, type AnalysisInput } from "../analysis.ts";
+import { dirname, join, parse, resolve } from "node:path";
+import { analyze, type Analysis, type AnalysisInput, type Comparison } from "../analysis.ts";
 import { builtinTargets } from "./builtin-targets.ts";
 import type { Version } from "../catalog/version.ts";
-import type { History } from "../checks/history.ts";
 import { knownCodes } from "../codes.generated.ts";
 import type { Disk } from "../../support/disk.ts";
 import type { FoundFile } from "../link/includes.ts";
@@ -26,7 +25,6 @@ import {
   resolveReference,
   whyUnreadable,
 } from "./cluster-files.ts";
-import type { ClusterRecord } from "../record/record.ts";
 import { noSettings, type Settings } from "../settings/settings.ts";
 import { parseValue } from "../syntax/parse.ts";
 import type { ValueSyntax } from "../syntax/syntax.ts";
@@ -48,10 +46,8 @@ export interface AnalysisRequest {
   readonly targetFolders: readonly string[];
   readonly environment: Readonly<Record<string, string | undefined>>;
   readonly standardInput: () => string;
-  /** The deployed state or the last compile, with which the checks of changes compare the cluster. */
-  readonly previous?: ClusterRecord | undefined;
-  /** Reads the output directory or the snapshot of a cluster file, which may belong to a different cluster. */
-  readonly historyOf?: ((file: string) => Promise<History | undefined>) | undefined;
+  /** Reads the earlier states of a cluster file. */
+  readonly comparisonOf?: ((file: string) => Promise<Comparison | undefined> | Comparison | undefined) | undefined;
   /** Whether a missing secret is an error. */
   readonly needsSecrets?: boolean | undefined;
   /** Omits the errors that only ask for a statement, such as `os`. */
@@ -80,8 +76,7 @@ export async function inputOnDisk(request: AnalysisRequest): Promise<AnalysisInp
     host: createHost(request, main),
     targets,
     targetDiagnostics: diagnostics,
-    previous: request.previous,
-    history: await request.historyOf?.(request.file),
+    comparison: await request.comparisonOf?.(request.file),
     needsSecrets: request.needsSecrets,
     acceptsAssumptions: request.acceptsAssumptions,
     settings: await settingsOf(request.disk, dirname(main.identity), request.folder),
@@ -121,6 +116,11 @@ export const defaultOutputDirectory = "out";
 /** `prod/out` for `prod/cluster.mesos`. For standard input, or without a file, it is in the working directory. */
 export function defaultOutputOf(file = "."): string {
   return join(dirname(file), defaultOutputDirectory);
+}
+
+/** `envs/prod.snap` for `envs/prod.mesos`. Standard input has no snapshot. */
+export function snapshotOf(file: string): string | undefined {
+  return file === "-" ? undefined : join(dirname(file), `${parse(file).name}.snap`);
 }
 
 let builtin: Targets | undefined;

@@ -1,6 +1,5 @@
 // The part of `mesosc compile` that only `--format ansible` needs.
 import type { Analysis } from "../../compiler/analysis.ts";
-import { printText } from "../../compiler/diagnostics/formats/text.ts";
 import { readAliases } from "../../compiler/emit/digest.ts";
 import type { ClusterOutput } from "../../compiler/emit/output.ts";
 import type { ClusterTrees } from "../../compiler/generate/tree.ts";
@@ -21,7 +20,7 @@ export interface Playbook {
   recordSources(): void;
 }
 
-/** Plans the change from the deployed state, and warns about unsafe changes, and about services whose installed version is unknown. */
+/** Plans the change from the deployed state, and warns about services whose installed version is unknown. */
 export function compilePlaybook(
   { stderr }: CliContext,
   directory: OutputDirectory,
@@ -31,10 +30,8 @@ export function compilePlaybook(
 ): Playbook {
   const { folder, compiled } = directory;
   const previous = previousState(directory, cluster, analysis);
-  if (previous !== undefined) {
-    stderr.write(printText(previous.plan.unsafe, stderr.palette));
+  if (previous !== undefined)
     stderr.write(printUnknownVersions(previous.record, analysis.targets, `mesosc plan --from ${folder}`));
-  }
   return {
     output: outputIn("ansible", trees, cluster, previous, analysis),
     ensureStateFile: () => ensureStateFile(directory, previous),

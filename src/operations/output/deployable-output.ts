@@ -7,9 +7,8 @@ import { OutputError, outputProblem } from "../../compiler/emit/problem.ts";
 import { requireCluster } from "../../compiler/emit/state-file.ts";
 import type { ClusterTrees } from "../../compiler/generate/tree.ts";
 import type { CheckedCluster } from "../../compiler/model/cluster.ts";
-import type { OutputDirectory } from "../../compiler/output/output-directory.ts";
+import { deployedBaseline, type OutputDirectory } from "../../compiler/output/output-directory.ts";
 import { plainOutput } from "../../compiler/output/write-output.ts";
-import type { ClusterRecord } from "../../compiler/record/record.ts";
 import { UsageError } from "../../compiler/cli-context.ts";
 import { SecretDigest } from "../../support/secret.ts";
 import { ansibleOutput, type AnsibleParts } from "../deploy/ansible.ts";
@@ -39,11 +38,6 @@ export function previousState(
 ): PreviousState | undefined {
   const record = deployedBaseline(output);
   return record && { record, plan: planChange(record, cluster, analysis, fileDigestsOf) };
-}
-
-/** Playbooks with manifest format 1 wrote no state file, so the files in the output directory count as deployed. */
-export function deployedBaseline({ compiled, state, baseline }: OutputDirectory): ClusterRecord | undefined {
-  return state.length > 0 || compiled.manifest?.format === 1 ? baseline : undefined;
 }
 
 /** Saves a deployed state that came from the output directory's previous files, which a write replaces. */

@@ -227,7 +227,7 @@ async function restoreOverSsh(restore: Restore): Promise<ExitCode> {
     display: new TextDisplay(stream, cli.environment["TERM"]),
     isDryRun: false,
     ask,
-    analyze: () => Promise.resolve(analysis),
+    analyze: () => analysis,
     extend: (parts) => withRestore(parts, plan, archive),
     findReverted: (change, review) => findRevertedSettings(plan.ensemble, change, review),
     confirm: async ({ consents }) => (await askForRevert(consents, ask)) ?? askForName(restore, findLaterWrites),

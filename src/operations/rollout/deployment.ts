@@ -31,6 +31,8 @@ import type {
 } from "../deploy/protocol.ts";
 import { serviceGroups } from "../deploy/service-groups.ts";
 import { firstKnownMessage, remedyIn } from "../logs/known-messages.ts";
+import type { DigestFiles } from "../plan/changes/file-changes.ts";
+import { canForce, forced } from "../plan/verdict.ts";
 import { planChange, type Plan } from "../plan/plan.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { printDiagnostics } from "../../compiler/output/print-diagnostics.ts";
@@ -58,7 +60,7 @@ export interface DeployRequest {
   /** Undefined if the command must not ask for decisions. */
   readonly ask: CliContext["ask"];
   /** Runs the checks that compare with the deployed state. */
-  analyze(deployed: ClusterRecord | undefined): Promise<Analysis>;
+  analyze(deployed: ClusterRecord | undefined): Analysis;
   /** Adds the operation's own files to the executor's. */
   extend?(parts: AnsibleParts): AnsibleParts;
   /**
@@ -103,6 +105,9 @@ export async function deploy(request: DeployRequest, cli: CliContext): Promise<E
     }
   });
 }
+
+/** Generates a node's files once, for the plan and for the executor. */
+export const cachedDigests: DigestFiles = (cluster, node) => fileDigestsOf(cluster, node, cachedTree);
 
 export const invalidCluster = endEvent("refused", "Nothing was changed: the cluster file has errors.");
 
@@ -173,12 +178,14 @@ class Deployment {
     const result = await this.#planOnHosts();
     // A stale checkout is the likely cause of any diagnostic, step or refusal that follows.
     if (result.end.stale) cli.stderr.write(`${escapeControls(result.end.stale)}\n\n`);
-    const { analysis, previous } = await this.#plan();
+    const { analysis, previous } = this.#plan();
     // The other operations have their own steps, and a restore may downgrade or replace all servers.
     const change = start.operation === "rollout" ? previous : undefined;
-    if (start.operation === "rollout" && analysis !== this.#printed) printDiagnostics(cli, analysis);
+    if (start.operation === "rollout" && analysis !== this.#printed)
+      printDiagnostics(cli, this.#variables["unsafe"] === "true" ? forced(analysis) : analysis);
     this.#printed = analysis;
-    if (analysis.checked === undefined) return { end: withLines(invalidCluster, connectionLines(result)) };
+    // The executor refuses the other blocked changes, unless `unsafe=true` is set.
+    if (!canForce(analysis)) return { end: withLines(invalidCluster, connectionLines(result)) };
     if (change !== undefined)
       cli.stderr.write(printUnknownVersions(change.record, analysis.targets, `mesosc plan --from ${output.folder}`));
 
@@ -211,7 +218,7 @@ class Deployment {
     try {
       display.status(`Reading ${pluralize(this.#request.cluster.nodes.length, "host")}…`);
       for (let count = 0; count < maxDryRuns; count++) {
-        const { cluster, analysis, previous, state } = await this.#plan();
+        const { cluster, analysis, previous, state } = this.#plan();
         const parts = executorProject(cluster, ansibleFiles(), previous, analysis);
         await executorDirectory.write({ cluster, analysis }, this.#request.extend?.(parts) ?? parts);
         const result = await this.#start();
@@ -230,21 +237,18 @@ class Deployment {
   }
 
   /** Errors don't prevent a dry run, because they may result from an outdated state file. */
-  async #plan(): Promise<PlannedCluster & { readonly state: string }> {
+  #plan(): PlannedCluster & { readonly state: string } {
     const { executorDirectory } = this.#context;
     const { cluster } = this.#request;
     const state = executorDirectory.stateText();
     if (this.#planned?.state === state) return this.#planned;
     const record = executorDirectory.deployed();
-    const analysis = await this.#request.analyze(record);
-    // `cachedTree` generates a node's files once, for this plan and for the executor.
+    const analysis = this.#request.analyze(record);
     const previous = record && {
       record,
-      plan: planChange(record, analysis.checked ?? cluster, analysis, (each, node) =>
-        fileDigestsOf(each, node, cachedTree),
-      ),
+      plan: planChange(record, analysis.valid ?? cluster, analysis, cachedDigests),
     };
-    this.#planned = { cluster: analysis.checked ?? cluster, analysis, previous, state };
+    this.#planned = { cluster: analysis.valid ?? cluster, analysis, previous, state };
     return this.#planned;
   }
 
@@ -316,7 +320,7 @@ class Deployment {
   async #save(): Promise<readonly string[]> {
     if (!this.#deploysFiles) return [];
     const { executorDirectory, cli } = this.#context;
-    return [...executorDirectory.saveState(), ...(await executorDirectory.saveOutput(await this.#plan(), cli))];
+    return [...executorDirectory.saveState(), ...(await executorDirectory.saveOutput(this.#plan(), cli))];
   }
 
   /** Completes the cause of a failure with the state of the cluster and the next command. */

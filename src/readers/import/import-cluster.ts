@@ -210,7 +210,6 @@ export function clusterFileOf(
     },
     targets,
     targetDiagnostics: [],
-    previous: undefined,
   };
 }
 

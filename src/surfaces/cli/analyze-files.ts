@@ -22,7 +22,7 @@ import { requestedVersion } from "./daemon-lookup.ts";
 export type ExtraRequest = Partial<
   Pick<
     AnalysisRequest,
-    "previous" | "historyOf" | "original" | "needsSecrets" | "withholdsSecrets" | "acceptsAssumptions" | "disk"
+    "comparisonOf" | "original" | "needsSecrets" | "withholdsSecrets" | "acceptsAssumptions" | "disk"
   >
 >;
 

@@ -19,7 +19,7 @@ import { tryTo } from "../../support/try-to.ts";
 import { analyzeFiles, analysisRequest, unchangingDisk } from "./analyze-files.ts";
 import type { Call } from "./command.ts";
 import { repeated, type Flags } from "./flags.ts";
-import { defaultHistory } from "./history-reader.ts";
+import { defaultComparison } from "./history-reader.ts";
 import { isExcluded } from "./input-files.ts";
 import { outsideProject, projectBounds } from "./project-bounds.ts";
 import { UsageError, type CliContext } from "../../compiler/cli-context.ts";
@@ -39,12 +39,14 @@ export async function fixFiles(
 ): Promise<FixedFiles> {
   const isFilter = files.includes("-");
   const disk = unchangingDisk(source);
-  const historyOf = defaultHistory(cli, flags);
+  const comparisonOf = defaultComparison(cli, flags);
   // Rejects invalid flags before anything is written.
-  const analyses = await analyzeFiles(cli, files, flags, { disk, historyOf });
+  const analyses = await analyzeFiles(cli, files, flags, { disk, comparisonOf });
   const inputsOf = (paths: readonly string[], given: Flags): Promise<AnalysisInput[]> =>
     Promise.all(
-      paths.map(async (file) => unmarked(await inputOnDisk({ ...analysisRequest(cli, given), disk, historyOf, file }))),
+      paths.map(async (file) =>
+        unmarked(await inputOnDisk({ ...analysisRequest(cli, given), disk, comparisonOf, file })),
+      ),
     );
   const requested = await inputsOf(files, flags);
   // Fixes come from the files as they are written, because `-D` and `--as` apply only to this run.

@@ -1,7 +1,9 @@
 // The public API for Node.js: `import { check, compile, format } from "mesosc"`.
 import { resolve } from "node:path";
-import { analyze, type AnalysisInput } from "../../compiler/analysis.ts";
+import { analyze, type AnalysisInput, type Comparison } from "../../compiler/analysis.ts";
 import { describe, helpWithNote } from "../../compiler/diagnostics/describe.ts";
+import { comparingWith } from "../../operations/plan/verdict.ts";
+import { fileDigestsOf } from "../../operations/output/node-trees.ts";
 import { comparesStates, isError } from "../../compiler/reporting.ts";
 import { interrupted } from "../../compiler/emit/output-codes.ts";
 import type { Access } from "../../compiler/emit/output-folder.ts";
@@ -93,7 +95,7 @@ export async function compile(input: Input & { readonly output?: string }): Prom
   const complete = withDefaults(input);
   const { folder } = complete;
   const history = input.output === undefined ? undefined : await readHistory(resolve(folder, input.output), "read");
-  const request = { ...(await readInput(complete, realDisk, { needsSecrets: true })), history };
+  const request = { ...(await readInput(complete, realDisk, { needsSecrets: true })), comparison: comparing(history) };
   const { result, trees } = compileResult(analyze(request));
   return {
     ...result,
@@ -141,7 +143,7 @@ async function rejectUnsafeChanges(request: AnalysisInput, directory: string, fo
   // The writer reports a damaged directory, or replaces it.
   const history = await readHistory(directory, "write", force).catch(() => undefined);
   if (history?.record === undefined) return;
-  const errors = analyze({ ...request, history })
+  const errors = analyze({ ...request, comparison: comparing(history) })
     .diagnostics.filter(comparesStates)
     .filter(isError);
   if (errors.length === 0) return;
@@ -151,6 +153,10 @@ async function rejectUnsafeChanges(request: AnalysisInput, directory: string, fo
       return { code: error.code.code, message: description.message, help: helpWithNote(description) };
     }),
   );
+}
+
+function comparing(history: History | undefined): Comparison | undefined {
+  return history && comparingWith([history], { digestFiles: fileDigestsOf });
 }
 
 /** An interrupted compile is only a notice, because `write` repairs the directory, and then compares with it. */

@@ -1,11 +1,5 @@
 // The parts of the library that Node.js and browsers share.
-import {
-  analyze,
-  exactAssumptions,
-  withAdviceFromHistory,
-  type Analysis,
-  type AnalysisInput,
-} from "../../compiler/analysis.ts";
+import { analyze, exactAssumptions, analyzeAgain, type Analysis, type AnalysisInput } from "../../compiler/analysis.ts";
 import { diagnosticsJson, type DiagnosticJson } from "../../compiler/diagnostics/formats/json.ts";
 import { printText } from "../../compiler/diagnostics/formats/text.ts";
 import { plain } from "../../compiler/diagnostics/palette.ts";
@@ -22,6 +16,8 @@ import { format as formatSource } from "../../formatter/format.ts";
 import { readMain } from "../../compiler/workspace/cluster-files.ts";
 import { isClusterSource } from "../../compiler/workspace/cluster-source.ts";
 import { keepVerifiedFixes } from "../../compiler/workspace/verify-fixes.ts";
+import { comparisonSkipped } from "../../compiler/checks/codes.ts";
+import { comparesStates } from "../../compiler/reporting.ts";
 import { analyzeOnDisk, inputOnDisk, type AnalysisRequest } from "../../compiler/workspace/workspace.ts";
 import type { CheckResult } from "./check-result.ts";
 
@@ -95,7 +91,7 @@ function toRequest(
   };
 }
 
-type ExtraRequest = Pick<AnalysisRequest, "previous" | "needsSecrets" | "withholdsSecrets" | "acceptsAssumptions">;
+type ExtraRequest = Pick<AnalysisRequest, "needsSecrets" | "withholdsSecrets" | "acceptsAssumptions">;
 
 /** For `exportCluster`. */
 export const exportRequest: ExtraRequest = { withholdsSecrets: true, acceptsAssumptions: exactAssumptions };
@@ -154,27 +150,22 @@ export async function differenceFrom(saved: string, input: CompleteInput, disk: 
     throw new TypeError('the snapshot must be a string: read its file with the encoding "utf8"');
   const request = await readInput(input, disk, { withholdsSecrets: true });
   const before = withUnixLines(saved);
-  const analysis = await withAdviceFromHistory(analyze(request), async (cluster) => {
-    if (!isSnapshot(before)) return undefined;
-    const { historyOfSnapshot } = await import("../../readers/hosts/stores/snapshot-state.ts");
-    return historyOfSnapshot({ saved: before, cluster, targets: request.targets });
-  });
-  const cluster = requireChecked(analysis);
-  const trees = generate(cluster);
+  const alone = analyze(request);
+  const compare = async (): Promise<Analysis> => {
+    if (!isSnapshot(before)) return alone;
+    const { snapshotState } = await import("../../readers/hosts/stores/snapshot-state.ts");
+    const { comparingWith } = await import("../../operations/plan/verdict.ts");
+    return analyzeAgain(alone, comparingWith([snapshotState(before)]));
+  };
+  const trees = generate(alone.checked ?? requireChecked(await compare()));
   const after = printSnapshot(trees);
   if (isSameSnapshot(before, after) || isSameSnapshot(before, printSnapshot(trees, undefined, maskAsVersion07)))
     return "";
-  const difference = snapshotDifference("snapshot", before, after);
-  if (!isSnapshot(before)) return difference;
-  const { checkAgainstSnapshot } = await import("../../readers/hosts/stores/snapshot-state.ts");
-  const { diagnostics, allowed, skipped } = await checkAgainstSnapshot({
-    saved: before,
-    cluster,
-    targets: request.targets,
-    analyzeWith: (history) => analyze({ ...request, history }),
-  });
-  const warnings = skipped.map((each) => `warning: ${each}\n`).join("");
-  return [printText([...diagnostics, ...allowed], plain), warnings, difference].filter(Boolean).join("\n");
+  const { diagnostics, allowed } = await compare();
+  const findings = [...diagnostics, ...allowed].filter(
+    (each) => comparesStates(each) || each.code.code === comparisonSkipped.code,
+  );
+  return [printText(findings, plain), snapshotDifference("snapshot", before, after)].filter(Boolean).join("\n");
 }
 
 /** The result, and the trees if there are no errors. */

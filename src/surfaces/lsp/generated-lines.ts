@@ -24,7 +24,7 @@ function linesOf(uri: string, session: Session): readonly GeneratedLine[] {
   const document = parseVirtualUri(uri);
   if (document?.kind !== "node" || document.path === "") return [];
   for (const { analysis } of session.analyzedFiles(document.program)) {
-    const cluster = analysis.checked;
+    const cluster = analysis.valid;
     const node = cluster?.nodes.find(({ name }) => name === document.node);
     const found = cluster && node && originsOf(cluster, node, document.path, analysis);
     if (found === undefined) continue;

@@ -38,10 +38,10 @@ export function listedNodes(
 /** While the cluster has errors, the nodes are those of its last valid version. `count` doesn't generate the files' contents. */
 export function filesOfNodes(list: Omit<NodeFile, "path">, session: Session) {
   for (const { analysis, clusterFile } of session.analyzedFiles(list.program)) {
-    const cluster = clusterFile.lastValid?.checked;
+    const cluster = clusterFile.lastValid?.valid;
     if (cluster === undefined) continue;
     const found = listedNodes(list, cluster);
-    const isOutdated = analysis.checked === undefined;
+    const isOutdated = analysis.valid === undefined;
     if (found.length > 0)
       return found.map(({ node, member }) => ({
         node: node.name,

@@ -1,13 +1,11 @@
 // Plans the change from the deployed state, or the last compile, to the cluster file in the editor.
 import { analyze } from "../../compiler/analysis.ts";
-import { ownHistory } from "../../compiler/checks/history.ts";
 import { printText } from "../../compiler/diagnostics/formats/text.ts";
 import { printProblems, type OutputProblem } from "../../compiler/emit/problem.ts";
 import { plain } from "../../compiler/diagnostics/palette.ts";
-import { comparesStates } from "../../compiler/reporting.ts";
 import { planChange, type Plan } from "../../operations/plan/plan.ts";
 import { printPlan } from "../../operations/plan/output/print-plan.ts";
-import { historyIn } from "./outputs.ts";
+import { comparisonIn } from "./outputs.ts";
 import type { EditorClusterFile } from "./project.ts";
 import type { Session } from "./session.ts";
 
@@ -26,16 +24,19 @@ export async function planOf(
   clusterFile: EditorClusterFile,
   { outputs }: Session,
 ): Promise<Plan | OutputProblem | undefined> {
-  // The project has the histories of open files only.
-  const history = await historyIn(outputs, clusterFile.output, clusterFile.main.identity);
-  const { record, problem } = ownHistory(history, clusterFile.analysis.cluster) ?? {};
-  if (record === undefined || outputs === undefined) return problem;
-  // Unlike the editor's diagnostics, a plan applies the definitions, and has the severities of `mesosc plan`.
+  // The project has the earlier states of open files only.
+  const found = await comparisonIn(outputs, clusterFile.output, clusterFile.main.identity);
+  if (found === undefined || outputs === undefined) return undefined;
+  // Unlike the editor's diagnostics, a plan also compares if there are definitions.
   const { analysis: shown } = clusterFile;
-  const isReusable =
-    history === clusterFile.history && shown.definitions.size === 0 && !shown.diagnostics.some(comparesStates);
-  const analysis = isReusable
-    ? shown
-    : analyze({ ...clusterFile, history: history && { ...history, use: "named" }, acceptsAssumptions: true });
-  return analysis.checked && planChange(record, analysis.checked, analysis, outputs.digestFiles);
+  const candidates = found.candidates.map((each) => ({ ...each, use: "named" as const }));
+  const analysis =
+    found === clusterFile.comparison && shown.definitions.size === 0 && shown.valid !== undefined
+      ? shown
+      : analyze({ ...clusterFile, comparison: { ...found, candidates }, acceptsAssumptions: true });
+  const { history, valid } = analysis;
+  if (history?.record === undefined) return history?.problem;
+  // A snapshot is enough for the verdict, but doesn't show which services restart because of their files.
+  if (history.origin?.kind === "snapshot") return undefined;
+  return valid && planChange(history.record, valid, analysis, outputs.digestFiles);
 }

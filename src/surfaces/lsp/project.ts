@@ -1,7 +1,6 @@
 // The clusters of a workspace. Each is analyzed on first use after a change.
-import { analyze, type Analysis, type AnalysisInput } from "../../compiler/analysis.ts";
-import { isError } from "../../compiler/reporting.ts";
-import type { History } from "../../compiler/checks/history.ts";
+import { analyze, type Analysis, type AnalysisInput, type Comparison } from "../../compiler/analysis.ts";
+import { isOwnError } from "../../compiler/reporting.ts";
 import type { Disk } from "../../support/disk.ts";
 import type { FoundFile } from "../../compiler/link/includes.ts";
 import { resolveReference, readReference } from "../../compiler/workspace/cluster-files.ts";
@@ -11,7 +10,7 @@ import type { LoadedTargets } from "../../compiler/targets/load.ts";
 import type { Source } from "../../compiler/text/source.ts";
 import type { Documents } from "./documents.ts";
 import type { Files } from "./files.ts";
-import { historyIn, type Outputs } from "./outputs.ts";
+import { comparisonIn, type Outputs } from "./outputs.ts";
 
 /** The editor's counterpart to the command line's `-D` and `--targets`. */
 export interface EditorSettings {
@@ -49,7 +48,7 @@ export interface ProjectContext {
 export function createProject({ disk, documents, files, settingsOf, environment, outputs }: ProjectContext) {
   const analyzed = new Map<string, EditorClusterFile>();
   const lastValid = new Map<string, Analysis>();
-  const histories = new Map<string, History | undefined>();
+  const comparisons = new Map<string, Comparison | undefined>();
   let mainFiles: ReadonlyMap<string, ReadonlySet<string>> | undefined;
 
   function findAll(): ReadonlyMap<string, ReadonlySet<string>> {
@@ -89,12 +88,11 @@ export function createProject({ disk, documents, files, settingsOf, environment,
       },
       targets: targets.targets,
       targetDiagnostics: targets.diagnostics,
-      previous: undefined,
-      history: histories.get(identity),
+      comparison: comparisons.get(identity),
       settings,
     };
     const analysis = analyzeForEditor(clusterFile);
-    if (analysis.checked !== undefined) lastValid.set(identity, analysis);
+    if (analysis.valid !== undefined) lastValid.set(identity, analysis);
     return {
       ...clusterFile,
       files: parts,
@@ -130,9 +128,9 @@ export function createProject({ disk, documents, files, settingsOf, environment,
       mainFiles ??= findAll();
       for (const [identity, parts] of mainFiles) {
         if (!isOpen(parts)) continue;
-        const history = await historyIn(outputs, settingsOfMain(identity).output, identity);
-        if (history !== histories.get(identity)) analyzed.delete(identity);
-        histories.set(identity, history);
+        const comparison = await comparisonIn(outputs, settingsOfMain(identity).output, identity);
+        if (comparison !== comparisons.get(identity)) analyzed.delete(identity);
+        comparisons.set(identity, comparison);
       }
     },
     /** Call this after an edit of an open document. */
@@ -152,7 +150,7 @@ export function createProject({ disk, documents, files, settingsOf, environment,
 /** Reports a missing statement, such as `os`, but keeps the features that require a checked cluster, such as the generated files. */
 function analyzeForEditor(input: AnalysisInput): Analysis {
   const analysis = analyze(input);
-  const errors = analysis.diagnostics.filter(isError);
+  const errors = analysis.diagnostics.filter(isOwnError);
   if (errors.length === 0 || errors.some(({ code }) => code.isAssumption !== true)) return analysis;
   const { diagnostics, allowed } = analysis;
   return { ...analyze({ ...input, acceptsAssumptions: true }), diagnostics, allowed, input };

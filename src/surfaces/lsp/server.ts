@@ -29,6 +29,7 @@ import {
 import type { Disk } from "../../support/disk.ts";
 import type { TemporaryFiles } from "./temporary-files.ts";
 import { createSession, type Session } from "./session.ts";
+import { snapshotOf } from "../../compiler/workspace/workspace.ts";
 import { version } from "../../support/version.ts";
 import { clientOf, type Client } from "./client.ts";
 import { isContainerFormat } from "./daemon-files/container-files.ts";
@@ -119,7 +120,9 @@ function start(
       publish();
       const read = project
         .openClusterFiles()
-        .flatMap(({ valueFiles, output }) => [...valueFiles, ...historyFiles(output)]);
+        .flatMap(({ main, valueFiles, output }) =>
+          [...valueFiles, ...historyFiles(output), snapshotOf(main.identity) ?? []].flat(),
+        );
       watch([...read, ...daemonFiles.paths()]);
       void refresh(connection, session);
     },

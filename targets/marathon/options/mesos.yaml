@@ -269,7 +269,6 @@ options:
         sources:
           - "mesosphere/marathon@v1.8.244: docs/docs/persistent-volumes.md"
       - since: 1.9.32
-        losesNothing: true
         effect: Marathon rejects every deployment
         why: existing apps and pods keep the previous role, which is then invalid (HTTP 422)
         action: after the rollout, set the new `role` on all apps in a single `PUT /v2/apps?force=true`

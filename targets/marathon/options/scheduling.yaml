@@ -177,7 +177,6 @@ options:
     invalidates:
       - change: removal
         items: [external_volumes, gpu_resources, secrets]
-        losesNothing: true
         effect: Marathon may reject every deployment
         why: >-
           each deployment validates all stored apps and pods, and fails with HTTP 422 if one of them uses a disabled
@@ -447,7 +446,6 @@ options:
     invalidates:
       - until: 1.3.14
         change: decrease
-        losesNothing: true
         effect: Marathon may reject every deployment
         why: a deployment fails while more apps are stored than the limit allows
         action: before the rollout, delete the apps that exceed the new limit

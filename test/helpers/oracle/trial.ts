@@ -7,6 +7,7 @@ import type { Diagnostic } from "../../../src/compiler/diagnostics/code.ts";
 import { messageOf } from "../../../src/compiler/diagnostics/describe.ts";
 import { generate } from "../../../src/compiler/generate/generate.ts";
 import type { CheckedCluster } from "../../../src/compiler/model/cluster.ts";
+import { comparingWith } from "../../../src/operations/plan/verdict.ts";
 import { recordOf } from "../../../src/compiler/record/record-of.ts";
 import { noSettings, type Settings } from "../../../src/compiler/settings/settings.ts";
 import { reveal } from "../../../src/support/secret.ts";
@@ -217,12 +218,12 @@ function analyzeCluster(cluster: Cluster, previous?: Analysis): Analysis {
 /** Analyzes the same files as `check` does after a compile of `earlier`. It omits `-D`, which would turn off the comparison. */
 function check({ input }: Analysis, earlier: Analysis): Analysis {
   const host = { ...input.host, definitions: new Map() };
-  return analyze({ ...input, host, previous: undefined, history: earlier.checked && historyOf(earlier.checked) });
+  return analyze({ ...input, host, comparison: earlier.checked && comparingWith([historyOf(earlier.checked)]) });
 }
 
 /** The default output directory after a compile. */
 function historyOf(cluster: CheckedCluster): History {
-  return { owner: cluster.name, record: recordOf(cluster) };
+  return { owner: cluster.name, record: recordOf(cluster), use: "guessed" };
 }
 
 /** The diagnostics that fail `--strict`. */

@@ -13,7 +13,6 @@ function analyse(main: FoundFile, ...included: readonly FoundFile[]): Analysis {
     host: { secret: () => undefined, file: () => undefined, definitions: new Map() },
     targets: linkedBuiltinTargets(),
     targetDiagnostics: [],
-    previous: undefined,
   });
 }
 

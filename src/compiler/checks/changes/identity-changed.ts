@@ -37,7 +37,7 @@ export interface RefusedRestart extends Finding {
 
 export default declareChangeCheck({
   code: "identity-changed",
-  severity: "warning",
+  severity: "error",
   title: "changed agent identity",
   why: `An agent checkpoints the host name, port, attributes, resources and fault domain that it registered with. If any of them differs after a restart, the agent exits with "Incompatible agent info detected" and enters a restart loop, and the master soon marks its tasks as lost. mesosc compares these settings with the deployed state or, without a state file, with the last compile.
 

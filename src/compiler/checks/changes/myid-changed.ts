@@ -12,6 +12,7 @@ import { selectorSpan } from "../../model/spans.ts";
 export default declareChangeCheck({
   code: "myid-changed",
   severity: "error",
+  isNeverForced: true,
   title: "changed ensemble server ID",
   why: `By default, server IDs follow the order of the selector, so adding or removing a node changes the IDs of all nodes after it. This breaks a running ensemble. Members that still have the old files treat a member with a new ID as a different server at the wrong address. During the rollout, two members have the same ID, and the new one exits or keeps running without serving requests. Members with different server lists can even elect two leaders that both accept writes. Each member also stores its votes in its data directory.
 

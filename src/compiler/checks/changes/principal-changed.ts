@@ -18,7 +18,7 @@ export interface RefusedRegistration extends Finding {
 
 export default declareChangeCheck({
   code: "principal-changed",
-  severity: "warning",
+  severity: "error",
   title: "changed framework principal",
   why: `After a restart, a framework re-registers with its previous ID. Since Mesos 1.9, the masters accept this only if the principal is unchanged, or is still absent. Otherwise they respond with "Changing framework's principal is not allowed", and Marathon or Chronos exits and enters a restart loop. Its tasks keep running until \`failover_timeout\` expires.
 

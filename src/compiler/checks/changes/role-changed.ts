@@ -14,7 +14,7 @@ import { previousValue } from "./previous.ts";
 
 export default declareChangeCheck({
   code: "role-changed",
-  severity: "warning",
+  severity: "error",
   title: "framework role that the masters don't update",
   why: `After a restart, a framework re-registers with its previous ID. Before Mesos 1.3, the leading master then keeps the previous role, and only logs "Cannot update FrameworkInfo.role". The framework is healthy, but still receives the offers, weight and quota of the previous role.
 
@@ -50,7 +50,6 @@ framework chronos on m[1..2] { mesos_role = batch  zk_path = "/chronos" }
       yield {
         span: settingSpan(settingOf(first.member, option), framework),
         nodes,
-        losesNothing: true,
         message: `${roleTitle(framework)} on ${formatList(nodes)} changes its role, but ${daemonTitle(master)} keeps the previous role until it restarts`,
         label: `was ${first.before}`,
         help: `after this rollout, restart the masters: \`mesosc apply --set restart=${layoutOf(master)?.service.name ?? master.role.target.name}\``,

@@ -24,12 +24,13 @@ export interface Reassignment extends Finding {
 export default declareChangeCheck({
   code: "service-reassigned",
   severity: "error",
+  isNeverForced: true,
   title: "service or data reassigned to another role",
   why: `If a node runs several instances of a daemon, the first one gets the package's service and data directory, and the others get services and directories that are named after them. An unnamed role comes first, and the others follow the order of their declarations. Adding, removing or moving a declaration can therefore give one role's data to another role. The daemons report no error: the clients of one ensemble see the other ensemble's data, or none.
 
-mesosc compares each node's services with the deployed state, the last compile or the snapshot. You can rename a role, or move an agent to a different \`agents\` declaration. An ensemble counts as renamed only if it keeps its client port, so change the port in a separate rollout. Moving a minority of the servers to another ensemble is only a warning, because \`mesosc apply\` makes them join without their data.
+mesosc compares each node's services with the deployed state, the last compile or the snapshot. You can rename a role, or move an agent to a different \`agents\` declaration. An ensemble counts as renamed only if it keeps its client port, so change the port in a separate rollout. Moving a minority of the servers to another ensemble is only a notice, because \`mesosc apply\` makes them join without their data.
 
-If the cluster was never deployed, accept this error with an \`allow\` comment, compile, and remove the comment. If you deploy with your own tools, you can also retire the first instance in one step: give the remaining role its earlier data directory, accept the error, and stop both services before you install the new files.`,
+If you deploy with your own tools, you can also retire the first instance in one step: give the remaining role its earlier data directory, allow this error and the \`way-unsafe\` that follows it, and stop both services before you install the new files.`,
   bad: {
     before: "ensemble main on m[1..3]",
     "cluster.mesos": `
@@ -54,7 +55,6 @@ masters on m[1..3] { zk = main/mesos }`,
           role,
           nodes,
           isMovedByPlaybook,
-          severity: isMovedByPlaybook ? "warning" : undefined,
           message: `${title} would take over ${describeTaken(takeover)} from ${ownerTitle} on ${formatList(nodes)}`,
           label: `would get the ${takesService ? "service" : "data"} of ${ownerTitle}`,
           help: isMovedByPlaybook ? joiningHelp : suggestRemedy(takeover, nodes, previous),

@@ -35,7 +35,7 @@ interface ValueChange {
 
 export default declareChangeCheck({
   code: "state-invalidated",
-  severity: "warning",
+  severity: "error",
   title: "change that invalidates stored state",
   why: `Some settings become part of the state that a service stores. After a change, the service may restart and pass its health check, and still not work.
 
@@ -77,7 +77,6 @@ function* conflictsIn(
       span: settingSpan(settingOf(first.member, option.name), role),
       nodes,
       role: role.name,
-      losesNothing: fact.losesNothing === true,
       effect: fact.effect,
       action,
       message: `${roleTitle(role)} on ${formatList(nodes)} ${change} \`${option.name}\`, after which ${fact.effect}: ${fact.why}`,

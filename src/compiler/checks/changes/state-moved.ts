@@ -27,7 +27,7 @@ export interface Loss extends Finding {
 
 export default declareChangeCheck({
   code: "state-moved",
-  severity: "warning",
+  severity: "error",
   title: "changed state location",
   why: `A service with an empty state directory starts as a new service and reports no error. An agent registers with a new ID, and its previous tasks are lost. Masters lose their registry, and a ZooKeeper server loses its data. Marathon and Chronos, which store their state at a path in a ZooKeeper ensemble, lose all their apps and jobs if the path or the ensemble changes, whichever nodes they run on. Unless a framework sets \`zk\`, it uses the ensemble of the masters.
 

@@ -9,7 +9,7 @@ import { predecessorOf } from "./framework-state.ts";
 
 export default declareChangeCheck({
   code: "upgrade-unsafe",
-  severity: "warning",
+  severity: "error",
   title: "unsafe rolling upgrade",
   why: `Marathon migrates its state in ZooKeeper when a new version first becomes the leader, and it can migrate only from certain earlier versions. With older state it exits, and so does the next leader. Tasks keep running, but are unmanaged. Upgrade to an intermediate version first, and wait until it is the leader.
 

@@ -44,12 +44,6 @@ export function losesState(
   return losses.some((loss) => loss.program === program && options.includes(loss.option));
 }
 
-/** Whether the diagnostic is about data that the playbook moves. Other deployment methods require manual action. */
-export function isMovedByPlaybook({ code, data }: Diagnostic): boolean {
-  const canMove = code.code === stateMoved.code || code.code === serviceReassigned.code;
-  return canMove && (data as Loss | Reassignment).isMovedByPlaybook;
-}
-
 /** The reassignments of services that keep data on their hosts, except those that a rollout handles. */
 export function listReassignedData(diagnostics: readonly Diagnostic[]): readonly Reassignment[] {
   return diagnostics

@@ -60,7 +60,7 @@ export function downtimeBlocker(role: Role, limits: DowntimeLimits): Blocker | u
   if (shortest === undefined || shortest.seconds >= required) return undefined;
   const { seconds, setting, isReplaced } = shortest;
   const source = isReplaced ? `the deployed ${setting}` : setting;
-  const allow = "while no important task is running, and allow this warning for that rollout";
+  const allow = "while no important task is running, and allow this error for that rollout";
   return {
     problem: `its tasks are killed if it is down for ${formatTime(seconds * 1000)} (${source}), and a restart can take longer`,
     first: isReplaced

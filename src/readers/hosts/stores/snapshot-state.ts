@@ -1,70 +1,37 @@
-// Runs the checks that compare a cluster with its earlier state, with a snapshot as that state.
-import type { Analysis } from "../../../compiler/analysis.ts";
-import type { History } from "../../../compiler/checks/history.ts";
-import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
+// Reads a snapshot as the earlier state of a cluster.
+import { comparisonSkipped } from "../../../compiler/checks/codes.ts";
+import type { Candidate } from "../../../compiler/checks/history.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
-import { clusterOfSnapshot } from "../../../compiler/emit/snapshot.ts";
 import { readIntactEntries } from "../../../compiler/emit/snapshot-diff.ts";
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
-import type { Cluster } from "../../../compiler/model/cluster.ts";
 import { optionsWith } from "../../../compiler/model/option-relations.ts";
 import type { ClusterRecord } from "../../../compiler/record/record.ts";
 import { isUnknownText } from "../../../compiler/record/value.ts";
-import { comparesStates } from "../../../compiler/reporting.ts";
 import type { DaemonTarget, Targets } from "../../../compiler/targets/target.ts";
 import { groupBy } from "../../../support/group-by.ts";
+import { memoizeText } from "../../../support/memoize.ts";
 import { recoverRecord } from "./snapshot-record.ts";
 
-export interface SnapshotRequest {
-  /** The text of the earlier snapshot. */
-  readonly saved: string;
-  /** Its file, for messages. */
-  readonly path?: string | undefined;
-  readonly cluster: Cluster;
-  readonly targets: Targets;
-  /** The nodes of a partial snapshot. */
-  readonly selected?: ReadonlySet<string> | undefined;
-  /** Analyzes the cluster file again. */
-  readonly analyzeWith: (history: History) => Analysis | Promise<Analysis>;
-}
-
-export interface SnapshotFindings extends Pick<Analysis, "diagnostics" | "allowed"> {
-  /** Each sentence names something that couldn't be compared. */
-  readonly skipped: readonly string[];
-}
-
-/** Reports no `allow` comment as unused, because the deployed state can need one that the snapshot no longer does. */
-export async function checkAgainstSnapshot(request: SnapshotRequest): Promise<SnapshotFindings> {
-  const { targets, selected } = request;
-  const history = historyOfSnapshot(request);
-  if (history === undefined) {
-    const skipped =
-      "the snapshot was edited or has a merge conflict, so server IDs and state locations weren't compared";
-    return { diagnostics: [], allowed: [], skipped: [skipped] };
-  }
-  const { diagnostics, allowed } = await request.analyzeWith(history);
-  const aboutChanges = (all: readonly Diagnostic[]): readonly Diagnostic[] => all.filter(comparesStates);
-  const compared = history.record.nodes.filter(({ name }) => selected?.has(name) !== false);
+/**
+ * `saved` is the snapshot's text, `path` its name in messages, and `selected` the nodes of a partial snapshot. The result has no
+ * owner, so it is compared even if the cluster was renamed, or if no host remains.
+ */
+export function snapshotState(saved: string, path?: string, selected?: ReadonlySet<string>): Candidate {
+  const readEntries = memoizeText(readIntactEntries);
+  const text = `${saved.trimEnd()}\n`;
   return {
-    diagnostics: aboutChanges(diagnostics),
-    allowed: aboutChanges(allowed),
-    skipped: describeUnknown(compared, targets),
-  };
-}
-
-/** Undefined if the snapshot isn't intact. */
-export function historyOfSnapshot(
-  request: Omit<SnapshotRequest, "analyzeWith">,
-): (History & { readonly record: ClusterRecord }) | undefined {
-  const { saved, path, cluster, targets, selected } = request;
-  const entries = readIntactEntries(`${saved.trimEnd()}\n`);
-  if (entries === undefined) return undefined;
-  return {
-    owner: clusterOfSnapshot(saved),
-    record: recoverRecord(entries, cluster, selected, targets),
     origin: { kind: "snapshot", path },
-    // A snapshot is also compared after a rename.
-    use: "forced",
+    recover(cluster, targets) {
+      const entries = readEntries(text);
+      if (entries === undefined) {
+        const message = `${path ?? "the snapshot"} was edited or has a merge conflict`;
+        const help = "restore the snapshot of the deployed version from Git, and then update it";
+        return { problem: { code: comparisonSkipped.code, message, help } };
+      }
+      const record = recoverRecord(entries, cluster, selected, targets);
+      const compared = record.nodes.filter(({ name }) => selected?.has(name) !== false);
+      return { record, gaps: describeUnknown(compared, targets) };
+    },
   };
 }
 

@@ -16,7 +16,7 @@ import { withExamples, withSection, type CliCommand, type Call } from "../comman
 import { checkOperands, daemonOperands, type CheckOperands } from "../check-operands.ts";
 import { UsageError, type CliContext, type ExitCode } from "../../../compiler/cli-context.ts";
 import { repeatable, repeated, sharedFlag, single, withClusterFlags } from "../flags.ts";
-import { defaultHistory } from "../history-reader.ts";
+import { defaultComparison } from "../history-reader.ts";
 import type { CheckResults, ClusterResults, DaemonFilesResult } from "../check-results.ts";
 
 export const check: CliCommand = {
@@ -135,7 +135,7 @@ async function checkClusterFiles(
     const { fixFiles } = await import("../fix-files.ts");
     return fixFiles(cli, clusterFiles, call, disk);
   }
-  const analyses = await analyzeFiles(cli, clusterFiles, flags, { disk, historyOf: defaultHistory(cli, flags) });
+  const analyses = await analyzeFiles(cli, clusterFiles, flags, { disk, comparisonOf: defaultComparison(cli, flags) });
   return { analyses, fixed: shouldFix ? [] : undefined };
 }
 

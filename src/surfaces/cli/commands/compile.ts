@@ -1,4 +1,5 @@
 // `mesosc compile`: writes every node's files, or prints a diff against the existing ones.
+import type { Comparison } from "../../../compiler/analysis.ts";
 import { escapeControls } from "../../../compiler/diagnostics/escape-controls.ts";
 import { generate } from "../../../compiler/generate/generate.ts";
 import { analyzeFile } from "../analyze-files.ts";
@@ -7,6 +8,7 @@ import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
 import { withExamples, type Call, type CliCommand } from "../command.ts";
 import { compareOutput, plainOutput, writeOutput, type OutputRequest } from "../../../compiler/output/write-output.ts";
 import {
+  deployedBaseline,
   forgetSources,
   historyToReplace,
   keepKeyOfDeployable,
@@ -16,7 +18,7 @@ import {
 } from "../../../compiler/output/output-directory.ts";
 import { findOutdatedNodes } from "../../../compiler/output/outdated-nodes.ts";
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
-import { recoverNode } from "../history-reader.ts";
+import { comparing, pairedSnapshot, recoverNode, undoAdvice } from "../history-reader.ts";
 import { compileSnapshot, isSnapshotFile } from "../output/snapshot-file.ts";
 import { selectedNodes } from "../node-selection.ts";
 import { UsageError, type ExitCode, type CliContext } from "../../../compiler/cli-context.ts";
@@ -33,7 +35,8 @@ export const compile: CliCommand = {
         "output directory (default: out/ next to the cluster file), or the file of a snapshot (default: standard output)",
       )
       .addOption(sharedFlag("--format <format>").choices(["tree", "tar", "ansible", "snapshot"]))
-      .option("--force", "overwrite or delete conflicting files that mesosc did not create");
+      .option("--force", "overwrite or delete conflicting files that mesosc did not create")
+      .option("--undeployed", "accept any change from the last compile or the snapshot, because it was never deployed");
     withClusterFlags(command, "--check", "--node <selector>");
     withExamples(command, {
       "mesosc compile cluster.mesos": "write all nodes to out/<node>/etc/…",
@@ -69,12 +72,12 @@ async function run(cli: CliContext, { operands: [file], flags }: Call): Promise<
 
   // 2. Check the cluster file.
   const analysis = await analyzeFile(cli, file ?? onlyClusterFile(cli.folder), flags, {
-    historyOf: () => Promise.resolve(historyToReplace(opened, force)),
+    comparisonOf: (path) => readEarlierStates(cli, path, flags, opened, format === "ansible"),
     needsSecrets: true,
   });
   // This precedes the diagnostics, which would report the differences from another cluster as unsafe changes.
   if (!force) rejectOtherOutput(opened, analysis);
-  printDiagnostics(cli, analysis, [], { withVersions: true });
+  printDiagnostics(cli, analysis, { withVersions: true });
   if (analysis.checked === undefined) {
     cli.stderr.write("nothing was written\n");
     return 1;
@@ -109,6 +112,23 @@ async function run(cli: CliContext, { operands: [file], flags }: Call): Promise<
   playbook?.recordSources();
   if (hadPlaybook(opened) && format !== "ansible") finishPlaybookRemoval(cli, opened, output);
   return 0;
+}
+
+/** A directory without an earlier state of this cluster, as in a fresh clone, leaves the snapshot to compare with. */
+async function readEarlierStates(
+  { folder }: CliContext,
+  file: string,
+  flags: Flags,
+  opened: OutputDirectory,
+  isPlaybook: boolean,
+): Promise<Comparison | undefined> {
+  const isDeployed = deployedBaseline(opened) !== undefined;
+  if (flags["undeployed"] === true && !isDeployed) return undefined;
+  const compiled = historyToReplace(opened, flags["force"] === true);
+  const undo = isDeployed ? undefined : undoAdvice(file, opened.folder, flags);
+  const isOwn = compiled !== undefined && flags["force"] !== true;
+  const snapshot = isOwn ? undefined : await pairedSnapshot(folder, file, flags);
+  return comparing([compiled && { ...compiled, undo }, snapshot], isPlaybook && isDeployed);
 }
 
 /** Without `--format`, an existing snapshot stays a snapshot. */

@@ -41,7 +41,7 @@ export const graph: CliCommand = {
     const analysis = isLive
       ? await analyzeWithoutCertificates(cli, file, flags)
       : await analyzeWithAdvice(cli, file, flags, { acceptsAssumptions: exactAssumptions });
-    printDiagnostics(cli, analysis, [], { withVersions: true });
+    printDiagnostics(cli, analysis, { withVersions: true });
     const text = draw(isLive ? await withLiveStatus(analysis) : analysis);
     if (text === undefined) cli.stderr.write("nothing was drawn\n");
     else if (output === undefined) cli.stdout.write(text);

@@ -3,19 +3,19 @@
 // The executor changes the hosts, for `apply`, `restart`, `stop` and `start`. Flags such as `--allow downtime` and
 // `--set resync=z2` answer its questions in advance.
 import type { Command } from "commander";
-import type { Analysis } from "../../../compiler/analysis.ts";
+import { analyze, type Analysis } from "../../../compiler/analysis.ts";
 import type { CheckedCluster } from "../../../compiler/model/cluster.ts";
 import { serviceGroups } from "../../../operations/deploy/service-groups.ts";
 import { originOf } from "../../../compiler/output/read-output.ts";
-import type { History } from "../../../compiler/checks/history.ts";
 import { openOutputDirectory, rejectOutputOfBase } from "../../../compiler/output/output-directory.ts";
 import { recoverNode } from "../../../readers/compat/hosts/stores/recover-node.ts";
 import { requireOwnOutput } from "../../../operations/output/deployable-output.ts";
-import { deploy, invalidCluster, type DeployRequest } from "../../../operations/rollout/deployment.ts";
+import { cachedDigests, deploy, invalidCluster, type DeployRequest } from "../../../operations/rollout/deployment.ts";
+import { comparingWith } from "../../../operations/plan/verdict.ts";
 import { jsonDisplay, TextDisplay } from "../../../operations/rollout/display.ts";
 import { variablesOf, type Variables } from "../../../operations/rollout/variables.ts";
 import type { ExitCode, CliContext } from "../../../compiler/cli-context.ts";
-import { analyzeFile, unchangingDisk, checkedOrReported } from "../analyze-files.ts";
+import { unchangingDisk, checkedOrReported } from "../analyze-files.ts";
 import { analyzeWithAdvice } from "../analyze-with-advice.ts";
 import { withSection, type Call } from "../command.ts";
 import { formatFlag, repeated, single, withClusterFlags, type Flags, type SharedFlag } from "../flags.ts";
@@ -91,11 +91,11 @@ export async function runOperation(
     isDryRun,
     ask: isDryRun || flags["yes"] === true ? undefined : cli.ask,
     // A maintenance doesn't deploy pending edits, so the checks of a change don't apply.
-    async analyze(record) {
+    analyze(record) {
       if (record === undefined || !isRollout) return analysis;
-      const origin = originOf(output.folder, true);
-      const history: History = { owner: record.cluster, record, origin, use: "forced" };
-      return analyzeFile(cli, file, flags, { ...inputs, historyOf: () => Promise.resolve(history) });
+      const history = { record, origin: originOf(output.folder, true) };
+      const comparison = comparingWith([history], { digestFiles: cachedDigests, isPlanned: true });
+      return analyze({ ...analysis.input, comparison });
     },
     confirm: (plan, decided) => confirm(plan, action, allowedWith(decided), flags, cli),
     // After a refusal: the command line that has the required decisions, and the consents that are still missing.

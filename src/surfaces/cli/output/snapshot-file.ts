@@ -1,10 +1,10 @@
 // `mesosc compile --format snapshot`: prints a snapshot, writes it to a file, or compares it with that file.
 import { statSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
-import { withAdviceFromHistory, type Analysis } from "../../../compiler/analysis.ts";
+import { analyzeAgain, type Analysis } from "../../../compiler/analysis.ts";
+import { comparisonSkipped } from "../../../compiler/checks/codes.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
-import type { History } from "../../../compiler/checks/history.ts";
-import { hideInformationIfErrors, isError } from "../../../compiler/reporting.ts";
+import { comparesStates, isError } from "../../../compiler/reporting.ts";
 import { escapeControls } from "../../../compiler/diagnostics/escape-controls.ts";
 import { clusterOfSnapshot, isSameSnapshot, isSnapshot, printSnapshot } from "../../../compiler/emit/snapshot.ts";
 import { snapshotDifference } from "../../../compiler/emit/snapshot-diff.ts";
@@ -18,12 +18,10 @@ import { realDisk } from "../../../compiler/workspace/real-disk.ts";
 import { analyzeFile, unchangingDisk } from "../analyze-files.ts";
 import { printDiagnostics } from "../../../compiler/output/print-diagnostics.ts";
 import { repeated, single, type Flags } from "../flags.ts";
+import { comparing, undoAdvice } from "../history-reader.ts";
 import { selectedNodes } from "../node-selection.ts";
 import { outputFile } from "../project-bounds.ts";
 import { UsageError, type ExitCode, type CliContext } from "../../../compiler/cli-context.ts";
-
-/** The readers are loaded only for a snapshot that is out of date, or that may have advice for an error. */
-const loadSnapshotState = () => import("../../../readers/hosts/stores/snapshot-state.ts");
 
 /** Whether `-o` names an existing snapshot, which makes `--format` optional. */
 export function isSnapshotFile({ folder }: CliContext, output: string | undefined): boolean {
@@ -38,88 +36,62 @@ export async function compileSnapshot(cli: CliContext, file: string, flags: Flag
     throw new UsageError("--check requires a snapshot to compare with", "name its file: -o cluster.snap");
   const existing = output === undefined ? undefined : readSnapshot(cli, output, flags["force"] === true && !isCheck);
 
-  const disk = unchangingDisk();
-  const analyzeWith = (history?: History): Promise<Analysis> =>
-    analyzeFile(cli, file, flags, { disk, historyOf: () => Promise.resolve(history), withholdsSecrets: true });
-  const alone = await analyzeWith();
-  const analysis = await withAdviceFromHistory(alone, async (cluster) => {
-    if (existing === undefined || !isSnapshot(existing)) return undefined;
-    const { historyOfSnapshot } = await loadSnapshotState();
-    const selected = selectedNodes(repeated(flags, "node"), alone);
-    return historyOfSnapshot({ saved: existing, path: output, cluster, targets: alone.targets, selected });
-  });
-  const { checked: cluster, targets } = analysis;
-  if (cluster === undefined) {
-    printFindings(cli, analysis);
-    cli.stderr.write(`nothing was ${isCheck ? "compared" : "written"}\n`);
-    return 1;
-  }
-  const [trees, selected] = [generate(cluster), selectedNodes(repeated(flags, "node"), analysis)];
-  const text = printSnapshot(trees, selected);
-  if (output === undefined) {
-    printFindings(cli, analysis);
-    cli.stdout.write(text);
-    return 0;
-  }
+  // 1. Check the cluster file by itself, because a snapshot that is up to date needs no comparison.
+  const alone = await analyzeFile(cli, file, flags, { disk: unchangingDisk(), withholdsSecrets: true });
+  const selected = (): ReadonlySet<string> | undefined => selectedNodes(repeated(flags, "node"), alone);
+  const compare = async (): Promise<Analysis> => {
+    if (output === undefined || !isSnapshot(existing ?? "") || flags["undeployed"] === true) return alone;
+    const { snapshotState } = await import("../../../readers/hosts/stores/snapshot-state.ts");
+    const state = snapshotState(existing ?? "", output, alone.cluster && selected());
+    return analyzeAgain(alone, await comparing([{ ...state, undo: undoAdvice(file, output, flags) }]));
+  };
+  const finish = (analysis: Analysis, exitCode: ExitCode, verdict: string, stdout = ""): ExitCode => {
+    printDiagnostics(cli, analysis, { withVersions: true });
+    cli.stdout.write(stdout);
+    if (verdict !== "") cli.stderr.write(`${verdict}\n`);
+    return exitCode;
+  };
+  if (alone.checked === undefined) return finish(await compare(), 1, `nothing was ${isCheck ? "compared" : "written"}`);
+
+  const trees = generate(alone.checked);
+  const text = printSnapshot(trees, selected());
+  if (output === undefined) return finish(alone, 0, "", text);
   const [name, path] = [escapeControls(output), resolve(cli.folder, output)];
-  if (existing !== undefined && isSameSnapshot(text, existing)) {
-    printFindings(cli, analysis);
-    cli.stderr.write(`${name} is up to date\n`);
-    return 0;
-  }
-  if (isCheck && existing !== undefined && isSameSnapshot(printSnapshot(trees, selected, maskAsVersion07), existing)) {
-    printFindings(cli, analysis);
+  if (existing !== undefined && isSameSnapshot(text, existing)) return finish(alone, 0, `${name} is up to date`);
+  if (
+    isCheck &&
+    existing !== undefined &&
+    isSameSnapshot(printSnapshot(trees, selected(), maskAsVersion07), existing)
+  ) {
     const problem = "mesosc 0.6 or 0.7 wrote it, and the values that it masks as passwords weren't compared";
-    cli.stderr.write(`${name} matches, but ${problem}; to update it, repeat the command without --check\n`);
-    return 0;
+    return finish(alone, 0, `${name} matches, but ${problem}; to update it, repeat the command without --check`);
   }
   if (!isCheck && flags["force"] !== true) requireSameCluster(name, existing ?? text, text);
 
-  let findings = noFindings;
-  if (existing !== undefined && isSnapshot(existing)) {
-    const { checkAgainstSnapshot } = await loadSnapshotState();
-    findings = await checkAgainstSnapshot({ saved: existing, path: output, cluster, targets, selected, analyzeWith });
-  }
-  printFindings(cli, analysis, findings);
+  // 2. Judge the change. An update removes the earlier state, so a blocked change must not be written.
+  const analysis = await compare();
+  if (isCheck && existing === undefined) return finish(analysis, 1, `${name} ${missingVerdict}`);
   if (isCheck) {
-    if (existing !== undefined) cli.stdout.write(snapshotDifference(relative(cli.folder, path), existing, text));
-    cli.stderr.write(`${name} ${existing === undefined ? missingVerdict : describeOutdated(findings)}\n`);
-    return 1;
+    const difference = snapshotDifference(relative(cli.folder, path), existing ?? "", text);
+    return finish(analysis, 1, `${name} ${describeOutdated(analysis)}`, difference);
   }
-  if (findings.diagnostics.some(isError)) {
-    cli.stderr.write("nothing was written\n");
-    return 1;
-  }
+  if (analysis.checked === undefined) return finish(analysis, 1, "nothing was written");
   createOwnDirectory(dirname(outputFile(output, cli.folder)));
   replaceFile(path, text);
-  cli.stderr.write(`wrote ${name}\n`);
-  return 0;
-}
-
-interface Findings extends Pick<Analysis, "diagnostics" | "allowed"> {
-  readonly skipped: readonly string[];
-}
-
-const noFindings: Findings = { diagnostics: [], allowed: [], skipped: [] };
-
-function printFindings(cli: CliContext, analysis: Analysis, findings = noFindings): void {
-  const diagnostics = hideInformationIfErrors([...analysis.diagnostics, ...findings.diagnostics]);
-  printDiagnostics(cli, { ...analysis, diagnostics }, findings.allowed, { withVersions: true });
-  for (const each of findings.skipped)
-    cli.stderr.write(`${cli.stderr.palette.warning("warning")}: ${escapeControls(each)}\n`);
+  return finish(analysis, 0, `wrote ${name}`);
 }
 
 const missingVerdict = "does not exist; to create it, repeat the command without --check";
 
-/** An update removes the earlier state, and with it the diagnostics. */
-function describeOutdated({ diagnostics, skipped }: Findings): string {
-  if (diagnostics.length === 0 && skipped.length === 0)
-    return "is out of date; to update it, repeat the command without --check";
-  const codes = formatList([...new Set(diagnostics.map(({ code }) => code.code))]);
-  if (diagnostics.length === 0) return "is out of date; before you update it, review the values that weren't compared";
-  if (diagnostics.every(({ code }) => code.severity === "information"))
+function describeOutdated({ diagnostics }: Analysis): string {
+  const findings = diagnostics.filter(comparesStates);
+  const codes = formatList([...new Set(findings.map(({ code }) => code.code))]);
+  if (findings.some(isError)) return `differs by a change that is blocked; follow the help for ${codes} above`;
+  if (findings.length > 0)
     return `is out of date, and the change needs care on a running cluster; before you update it, read ${codes} above`;
-  return `differs by a change that is unsafe for a running cluster; follow the help for ${codes} above`;
+  if (diagnostics.some(({ code }) => code.code === comparisonSkipped.code))
+    return "is out of date; before you update it, review the values that weren't compared";
+  return "is out of date; to update it, repeat the command without --check";
 }
 
 function requireSameCluster(name: string, existing: string, text: string): void {

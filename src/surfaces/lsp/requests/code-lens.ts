@@ -91,8 +91,8 @@ function lensCommand(list: NodeFile, session: Session): Command {
 async function planLens(uri: string, session: Session): Promise<Command | undefined> {
   const found = session.analyzedFile(uri)?.clusterFile;
   if (found === undefined) return undefined;
-  const { checked } = found.analysis;
-  const plan = checked === undefined || checked.nodes.length > maxCounted ? undefined : await planOf(found, session);
+  const { valid } = found.analysis;
+  const plan = valid === undefined || valid.nodes.length > maxCounted ? undefined : await planOf(found, session);
   let title = "Show plan";
   if (plan !== undefined)
     title =

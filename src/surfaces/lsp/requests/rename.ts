@@ -174,8 +174,8 @@ function verify({ edits, nodeNames }: Renaming, session: Session): void {
     // A duplicate name explains the other errors.
     const error = errors.find(({ code }) => code.code === "duplicate-name") ?? errors[0];
     if (error !== undefined) reject(`this would cause an error${where}: ${describe(error).message}`);
-    if (nodeNames === undefined || before.checked === undefined) continue;
-    const changed = before.checked.roles.find(({ members }, index) => {
+    if (nodeNames === undefined || before.valid === undefined) continue;
+    const changed = before.valid.roles.find(({ members }, index) => {
       const names = members.map(({ node }) => nodeNames.get(before)?.get(node.name) ?? node.name);
       return names.join() !== after.cluster?.roles[index]?.members.map(({ node }) => node.name).join();
     });

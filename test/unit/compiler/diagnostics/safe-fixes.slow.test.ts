@@ -115,7 +115,7 @@ const miswritten: readonly (readonly [written: string, text: string, typed?: str
 function fixedText(text: string): string {
   const main = { identity: "c", source: { uri: "c", name: "c", text } };
   const host = { secret: () => undefined, file: () => undefined, definitions: new Map() };
-  const input = { main, find: () => [], host, targets, targetDiagnostics: [], previous: undefined };
+  const input = { main, find: () => [], host, targets, targetDiagnostics: [] };
   return fixAll({ clusters: [input], others: [], accepts: () => true }).texts.get("c") ?? text;
 }
 

@@ -9,7 +9,7 @@ import type { CliContext } from "../../../../compiler/cli-context.ts";
 import { alreadyRead, analyzeFiles } from "../../analyze-files.ts";
 import { checkOperands } from "../../check-operands.ts";
 import type { Flags } from "../../flags.ts";
-import { defaultHistory } from "../../history-reader.ts";
+import { defaultComparison } from "../../history-reader.ts";
 
 export async function printOccurrences(
   wanted: string,
@@ -22,7 +22,7 @@ export async function printOccurrences(
   const found = sortDiagnostics(all.filter(({ code, allowed }) => code.code === wanted && allowed === undefined));
   const place = escapeControls(formatList(paths));
   if (found.length === 0 && comparesStates({ code: { code: wanted } }))
-    return "This diagnostic compares a cluster with its earlier state, which `explain` reads only from out/ and out.deployed, and not with -D. For a different state, use `mesosc plan`.\n";
+    return "This diagnostic compares a cluster with its earlier state, which `explain` reads only from out.deployed, out/ and the snapshot, and not with -D. For a different state, use `mesosc plan`.\n";
   if (found.length === 0) return `\`mesosc check\` doesn't report ${wanted} for ${place}.\n`;
   const secrets = collectSecrets(all);
   const frames = found.map((diagnostic) => printDiagnostic(diagnostic, palette, secrets));
@@ -31,7 +31,7 @@ export async function printOccurrences(
 
 async function checkPaths(paths: readonly string[], flags: Flags, cli: CliContext): Promise<readonly Diagnostic[]> {
   const { clusterFiles, others, texts } = await checkOperands(paths, cli);
-  const more = { disk: alreadyRead(texts, cli), historyOf: defaultHistory(cli, flags) };
+  const more = { disk: alreadyRead(texts, cli), comparisonOf: defaultComparison(cli, flags) };
   const analyses = await analyzeFiles(cli, clusterFiles, flags, more);
   const inClusterFiles = analyses.flatMap(({ diagnostics, allowed }) => [...diagnostics, ...allowed]);
   if (others.length === 0) return inClusterFiles;

@@ -2,7 +2,7 @@
 import type { OpenedOutput } from "../../../../compiler/output/read-output.ts";
 import { readDeployedCluster } from "../../../../readers/hosts/stores/deployed-state.ts";
 import { STATE_SUFFIX } from "../../../../compiler/emit/output.ts";
-import { planChange, type Plan } from "../../../../operations/plan/plan.ts";
+import { blockingDecisions, planChange, type Plan } from "../../../../operations/plan/plan.ts";
 import {
   countChanges,
   planFormats,
@@ -17,7 +17,8 @@ import {
   withInstalled,
 } from "../../../../operations/output/installed-versions.ts";
 import { outsideFiles } from "./outside-files.ts";
-import { analyzeWithAdvice } from "../../analyze-with-advice.ts";
+import { analyzeFile } from "../../analyze-files.ts";
+import { comparing, undoAdvice } from "../../history-reader.ts";
 import { printDiagnostics } from "../../../../compiler/output/print-diagnostics.ts";
 import { clusterFileHelp, onlyClusterFile } from "../../input-files.ts";
 import { withExamples, type CliCommand, type Call } from "../../command.ts";
@@ -62,23 +63,21 @@ async function run(cli: CliContext, given: Call): Promise<ExitCode> {
   const installed = readInstalled(repeated(flags, "installed"), await loadTargets(flags, cli));
   const previous = withInstalled(baseline.record, installed);
 
-  // 2. Check the cluster file, and plan the change. The diagnostics are printed afterward, because the plan adds its own.
-  const analysis = await analyzeWithAdvice(cli, file, flags, { previous });
-  const { cluster, checked, diagnostics } = analysis;
-  const isCompared = checked !== undefined || diagnostics.some(comparesStates);
+  // 2. Check the cluster file and its change. A blocked change still gets its plan, which shows what would happen.
+  const { origin } = baseline;
+  const undo = origin.kind === "last compile" ? undoAdvice(file, origin.path, flags) : undefined;
+  const comparisonOf = () => comparing([{ record: previous, origin, undo }], true);
+  const analysis = await analyzeFile(cli, file, flags, { comparisonOf });
+  const { cluster, valid, diagnostics } = analysis;
+  const isCompared = valid !== undefined || diagnostics.some(comparesStates);
   if (cluster !== undefined && isCompared) rejectOtherCluster(baseline, cluster.name, call);
-  const heading = `comparing with ${escapeControls(describeOrigin(baseline.origin))}\n`;
-  if (checked === undefined) {
-    printDiagnostics(cli, analysis);
-    if (isCompared) cli.stderr.write(heading);
-    return 1;
-  }
-  const change = planChange(previous, checked, analysis, fileDigestsOf);
-  printDiagnostics(cli, analysis, change.unsafe);
+  printDiagnostics(cli, analysis);
+  if (isCompared) cli.stderr.write(`comparing with ${escapeControls(describeOrigin(origin))}\n`);
+  if (valid === undefined) return 1;
+  const change = planChange(previous, valid, analysis, fileDigestsOf);
 
   // 3. Describe the baseline. `--installed` is saved only now that the state file is known to belong to this cluster.
   const { state } = baseline;
-  cli.stderr.write(heading);
   const command = from === undefined ? "mesosc plan" : `mesosc plan --from ${from}`;
   cli.stderr.write(printUnknownVersions(previous, analysis.targets, command));
   if (state !== undefined && installed.size > 0) {
@@ -90,6 +89,7 @@ async function run(cli: CliContext, given: Call): Promise<ExitCode> {
 
   // 4. Print the plan.
   cli.stdout.write(formatPlan(change, baseline, analysis, call));
+  if (blockingDecisions(change).length > 0) return 1;
   return flags["check"] === true ? checkForChanges(cli, change, baseline) : 0;
 }
 

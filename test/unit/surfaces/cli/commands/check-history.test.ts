@@ -2,7 +2,7 @@
 import { mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { ownHistory } from "../../../../../src/compiler/checks/history.ts";
+import { chooseEarlierState } from "../../../../../src/compiler/checks/history.ts";
 import { createHistoryReader } from "../../../../../src/surfaces/cli/history-reader.ts";
 import { analysisOf } from "../../../../helpers/analyze.ts";
 import { mesosc, type Outcome } from "../../../../helpers/cli.ts";
@@ -73,9 +73,13 @@ test("a cluster ignores the output directory of its neighbor or its base, even w
 
 test("an imported state, which names no cluster, belongs to the cluster with its hosts", () => {
   const nodes = [{ name: "zk2", address: "10.0.0.12", os: undefined, services: [] }];
-  const history = { owner: undefined, record: { cluster: undefined, nodes } };
-  expect(ownHistory(history, analysisOf(after).cluster)).toBe(history);
-  expect(ownHistory(history, analysisOf(after.replace("10.0.0", "10.1.0")).cluster)).toBeUndefined();
+  const history = { owner: undefined, record: { cluster: undefined, nodes }, use: "guessed" as const };
+  const chosenFor = (text: string) => {
+    const { cluster, targets } = analysisOf(text);
+    return cluster && chooseEarlierState([history], cluster, targets, false);
+  };
+  expect(chosenFor(after)).toBe(history);
+  expect(chosenFor(after.replace("10.0.0", "10.1.0"))).toBeUndefined();
 });
 
 type Damage = (path: (name: string) => string) => void;

@@ -6,7 +6,7 @@ import { checks } from "../../../../../src/compiler/checks/checks.ts";
 import { describe } from "../../../../../src/compiler/diagnostics/describe.ts";
 import { comparesStates } from "../../../../../src/compiler/reporting.ts";
 import { noSettings } from "../../../../../src/compiler/settings/settings.ts";
-import { checkAgainstSnapshot } from "../../../../../src/readers/hosts/stores/snapshot-state.ts";
+import { snapshotState } from "../../../../../src/readers/hosts/stores/snapshot-state.ts";
 import { compile, snapshot, snapshotDiff } from "../../../../helpers/library.ts";
 import { analysisOf, settingsWith } from "../../../../helpers/analyze.ts";
 import { mesosc, type Outcome } from "../../../../helpers/cli.ts";
@@ -39,14 +39,13 @@ async function expectSameFindings(before: string, after: string): Promise<readon
   const recorded = analysisOf(after, { previous: before, withoutSecrets: true });
   const { checked: cluster, targets } = analysisOf(after, { withoutSecrets: true, settings: withGaps });
   if (cluster === undefined) throw new Error("the cluster has errors");
-  const { diagnostics, skipped } = await checkAgainstSnapshot({
-    saved: await snapshot({ source: { text: before } }),
-    cluster,
-    targets,
-    analyzeWith: async ({ record }) => analysisOf(after, { previousRecord: record, withoutSecrets: true }),
-  });
+  const { record, gaps } =
+    snapshotState(await snapshot({ source: { text: before } })).recover?.(cluster, targets) ?? {};
+  const diagnostics = analysisOf(after, { previousRecord: record, withoutSecrets: true }).diagnostics.filter(
+    comparesStates,
+  );
   expect(diagnostics.map(describe)).toEqual(recorded.diagnostics.filter(comparesStates).map(describe));
-  expect(skipped).toEqual([]);
+  expect(gaps).toEqual([]);
   return diagnostics.map(({ code }) => code.code);
 }
 
