@@ -4,22 +4,22 @@ import { backupBundles } from "./backup.ts";
 import { fileDrafts, type BundleDraft } from "./bundle-draft.ts";
 import type { Draft } from "./daemon-files.ts";
 import { firewallBundles } from "./firewall.ts";
-import type { InstalledService } from "./installation.ts";
+import type { Installation } from "./installation.ts";
 import type { Bundle } from "./tree.ts";
 
 /** Each source returns its bundles for the node that runs these services. */
-const sources: readonly ((installed: readonly InstalledService[]) => readonly BundleDraft[])[] = [
+const sources: readonly ((installed: readonly Installation[]) => readonly BundleDraft[])[] = [
   backupBundles,
   firewallBundles,
 ];
 
-export function bundlesOn(installed: readonly InstalledService[]): readonly Bundle[] {
+export function bundlesOn(installed: readonly Installation[]): readonly Bundle[] {
   return sources
     .flatMap((source) => source(installed))
     .map(({ name, service, settings, onChange, libraries }) => ({ name, service, settings, onChange, libraries }));
 }
 
-export function bundleDrafts(installed: readonly InstalledService[]): readonly Draft[] {
+export function bundleDrafts(installed: readonly Installation[]): readonly Draft[] {
   return sources.flatMap((source) => source(installed)).flatMap(fileDrafts);
 }
 

@@ -16,7 +16,7 @@ import type { Template } from "../targets/target.ts";
 import type { BundleDraft, BundleFile } from "./bundle-draft.ts";
 import { settingsOf, tableView } from "./firewall-table.ts";
 import { startCommandOf } from "./guard.ts";
-import type { InstalledService } from "./installation.ts";
+import type { Installation } from "./installation.ts";
 import { quote } from "./quote.ts";
 import type { Reload } from "./tree.ts";
 
@@ -63,7 +63,7 @@ function dropInPath(service: string, { name }: Names): string {
  * one: `c-firewall`, with the rules /etc/mesosc/c-firewall.nft, the script that loads them, the files that run it at boot, and a
  * guard for each service. Its `settings` summarize the rules for plans, as in `"main clients": "2181/tcp from 198.51.100.0/24"`.
  */
-export function firewallBundles(installed: readonly InstalledService[]): BundleDraft[] {
+export function firewallBundles(installed: readonly Installation[]): BundleDraft[] {
   const [first] = installed;
   const setting = first?.member.node.firewall;
   if (first === undefined || setting === undefined) return [];
@@ -71,7 +71,7 @@ export function firewallBundles(installed: readonly InstalledService[]): BundleD
   const { table, script, initScript, guard } = member.init.firewall;
   const names = namesFor(cluster.name);
   const ports = ownPortsOn(cluster, member.node);
-  const services = installed.map(({ service }) => service.name);
+  const services = installed.map(({ layout }) => layout.service.name);
   const members = installed.map((each) => each.member);
   const enable = [...new Set(members.flatMap((each) => enableCommand(each)?.replace("{service}", names.name) ?? []))];
   const file: CreateFile = (path, template, mode = 0o644, values = {}) => ({
@@ -119,7 +119,11 @@ function bootFiles(member: Member, names: Names, file: CreateFile): readonly Bun
  * The script that prevents a service from starting without the table. Upstart jobs and SysV scripts run it if it exists, and a
  * unit gets a drop-in for that.
  */
-function guardFiles({ member, service }: InstalledService, names: Names, file: CreateFile): readonly BundleFile[] {
+function guardFiles(
+  { member, layout: { service } }: Installation,
+  names: Names,
+  file: CreateFile,
+): readonly BundleFile[] {
   const { init, node } = member;
   const values = {
     service: service.name,

@@ -1,5 +1,5 @@
 // A daemon installed on a node, with the layout of its packaging and version.
-import type { Cluster, Member, Node } from "../model/cluster.ts";
+import { membersOn, type Cluster, type Member, type Node } from "../model/cluster.ts";
 import { layoutOf } from "../model/layout-of.ts";
 import type { LayoutFacts } from "../targets/target.ts";
 import type { Service } from "./tree.ts";
@@ -14,6 +14,11 @@ export interface Installation {
 
 export interface InstalledService extends Installation {
   readonly service: Service;
+}
+
+/** The daemons of a node, in start order. */
+export function installationsOn(cluster: Cluster, node: Node): readonly Installation[] {
+  return membersOn(cluster, node).map((member) => installationOf(cluster, member));
 }
 
 /** Linking has already checked that the packaging has a layout for the version. */

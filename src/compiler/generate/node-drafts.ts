@@ -3,11 +3,11 @@
 // A draft has a path and an owner, and renders its content on demand. A ZooKeeper server has drafts for its configuration
 // (zoo.cfg, myid), for its guard, which is the script that prevents a start without data, and for its unit. A bundle adds files
 // that belong to the node instead of a daemon, such as the backup script and its timer.
-import { membersOn, type Cluster, type Node } from "../model/cluster.ts";
+import type { Cluster, Node } from "../model/cluster.ts";
 import { bundleDrafts } from "./bundles.ts";
 import { guardFiles } from "./guard.ts";
 import { initFiles } from "./init-files.ts";
-import { installationOf, type InstalledService } from "./installation.ts";
+import { installationsOn, type InstalledService } from "./installation.ts";
 import { createDraft, daemonFiles, draftMetadata, type Draft } from "./daemon-files.ts";
 import { serviceOf } from "./service.ts";
 import { convertedKeystoreOf, keystoreScriptPath } from "../model/tls/converted-keystore.ts";
@@ -18,9 +18,9 @@ import type { Quoter } from "./quoter.ts";
 
 export type { InstalledService };
 
-/** The daemons of a node, in start order. */
+/** The daemons of a node with their services, in start order. */
 export function servicesOn(cluster: Cluster, node: Node): InstalledService[] {
-  const installations = membersOn(cluster, node).map((member) => installationOf(cluster, member));
+  const installations = installationsOn(cluster, node);
   return installations.map((installation, position) => {
     // Services of the same kind, such as two frameworks, don't depend on each other.
     const needed = installations

@@ -1,7 +1,7 @@
 // Finds the bundles of node-level files that a rollout adds, changes or removes. None of that restarts a service.
 import { escapeControls } from "../../../compiler/diagnostics/escape-controls.ts";
 import { bundleRecord, bundlesOn } from "../../../compiler/generate/bundles.ts";
-import { servicesOn } from "../../../compiler/generate/node-drafts.ts";
+import { installationsOn } from "../../../compiler/generate/installation.ts";
 import type { Bundle } from "../../../compiler/generate/tree.ts";
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 import type { CheckedCluster, Node } from "../../../compiler/model/cluster.ts";
@@ -93,7 +93,7 @@ export function compareBundles(
 }
 
 export function bundlesOf(cluster: CheckedCluster, node: Node): readonly Bundle[] {
-  return bundlesOn(servicesOn(cluster, node));
+  return bundlesOn(installationsOn(cluster, node));
 }
 
 /** The names of the bundles before and after a rollout. */
