@@ -39,8 +39,17 @@ export function groupsOfSeveral<Item, Key>(
   });
 }
 
+/** The first item of each key. Items whose key is undefined are omitted. */
 export function firstOfEach<Item>(items: Iterable<Item>, keyOf: (item: Item) => unknown): Item[] {
-  return [...groupBy(items, keyOf).values()].map(([first]) => first);
+  const seen = new Set<unknown>();
+  const firsts: Item[] = [];
+  for (const item of items) {
+    const key = keyOf(item);
+    if (key === undefined || seen.has(key)) continue;
+    seen.add(key);
+    firsts.push(item);
+  }
+  return firsts;
 }
 
 export function without<Item>(items: readonly Item[], others: Iterable<Item>): Item[] {

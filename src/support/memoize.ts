@@ -1,7 +1,7 @@
 // Caches results of pure functions. After an edit, the language server reuses the results for unchanged objects.
 
 /** Caches one result per object for as long as the object lives. The object must not change. */
-export function memoize<Of extends object, T extends object | string>(compute: (of: Of) => T): (of: Of) => T {
+export function memoize<Of extends object, T extends object | string | boolean>(compute: (of: Of) => T): (of: Of) => T {
   const cache = new WeakMap<Of, T>();
   return (of) => {
     const found = cache.get(of);

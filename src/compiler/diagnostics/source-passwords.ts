@@ -62,8 +62,9 @@ function searchSource(source: Source, isSecretHere: KeyTest): readonly Range[] {
   if (last !== undefined && [...last.keys].every(([name, result]) => isSecretHere(name) === result)) return last.found;
   const keys = new Map<string, boolean>();
   const takesPassword = memoizeText((name) => {
-    keys.set(name, isSecretHere(name));
-    return isSecretHere(name) || isPasswordKey(name);
+    const isSecret = isSecretHere(name);
+    keys.set(name, isSecret);
+    return isSecret || isPasswordKey(name);
   });
   const tokens = tokenize(source.text);
   const flag = /^-D (.*)/s.exec(source.uri)?.[1];
@@ -80,10 +81,15 @@ function searchSource(source: Source, isSecretHere: KeyTest): readonly Range[] {
 export function isPasswordKey(name: string): boolean {
   const end = name.slice(-maxNameLength);
   if (passwordName.test(`_${end}`)) return true;
+  const letters = end.toLowerCase().replaceAll(/[^a-z\d]/g, "");
+  // One typo leaves either the first two letters or the last two intact. That rules out most names without comparing them.
   const endsWithTypoOf = (word: string): boolean =>
+    (letters.includes(word.slice(0, 2)) || letters.endsWith(word.slice(-2))) &&
     [-1, 0, 1].some((extra) => mistyped(end.slice(-word.length - extra), [word]) !== undefined);
-  return ["password", "passphrase", "credential", "credentials", "superdigest", "secret"].some(endsWithTypoOf);
+  return passwordWords.some(endsWithTypoOf);
 }
+
+const passwordWords = ["password", "passphrase", "credential", "credentials", "superdigest", "secret"];
 
 const maxNameLength = 200;
 
@@ -171,7 +177,8 @@ function* findAssigned(
 
   for (let index = 0, token = tokens[0]; token !== undefined; token = tokens[++index]) {
     const { text } = token;
-    const [previous, next] = [tokens[index - 1], tokens[index + 1]];
+    const previous = tokens[index - 1];
+    const next = tokens[index + 1];
     const isInTable = brackets.at(-1) === true;
     // The punctuation in an unquoted `a{b}c=d` is part of the password.
     const isInside = isPassword && token.isAttached && !/^[{[(,]$/.test(previous?.text ?? "{");
@@ -228,8 +235,10 @@ function isReference(tokens: readonly Token[], index: number): boolean {
 
 /** A name before `=`, `:` or `{`. At the start of an entry, the separator can be missing or wrong. */
 function isKey(tokens: readonly Token[], index: number, awaitsValue: boolean): boolean {
-  const [before = "\n", text = "", after = "\n"] = [-1, 0, 1].map((offset) => tokens[index + offset]?.text);
+  const text = tokens[index]?.text ?? "";
   if (!isName(text)) return false;
+  const before = tokens[index - 1]?.text ?? "\n";
+  const after = tokens[index + 1]?.text ?? "\n";
   if (/^[=:{]$/.test(after)) return true;
   if (text === "let" || /^[\n,})\]]$/.test(after)) return false;
   if (before === "\n" && awaitsValue) return false;
@@ -246,10 +255,13 @@ function isHarmless(token: string): boolean {
 
 /** The passwords within strings and URLs, such as `"-Dssl.password=…"`, and random text, which needs no name. */
 function* findEmbedded(tokens: readonly Token[]): Iterable<Range> {
-  for (const [index, { start, text }] of tokens.entries()) {
+  for (let index = 0, token = tokens[0]; token !== undefined; token = tokens[++index]) {
+    const { start, text } = token;
     if (text.length < minLength || isReference(tokens, index - 2)) continue;
     const at = (offset: number, { length }: string): Range => ({ start: start + offset, end: start + offset + length });
-    for (const word of text.matchAll(/[a-z\d]{8,200}/gi)) if (looksRandom(word[0])) yield at(word.index, word[0]);
+    // Random text has a capital letter. Testing for one is much faster than listing the words.
+    if (/[A-Z]/.test(text))
+      for (const word of text.matchAll(/[a-z\d]{8,200}/gi)) if (looksRandom(word[0])) yield at(word.index, word[0]);
     if (!/[=:\s]/.test(text)) continue;
     // A variable becomes plain text of the same length, so that it is found in the position of a password.
     const plain = text.replaceAll(variable, ({ length }) => "x".repeat(length));

@@ -88,13 +88,15 @@ export function serviceOf(
  * directory with data, such as the sandboxes of an agent's tasks, and the parent of a directory that a service of the node uses.
  */
 function closedDirectories(installation: Installation, onNode: readonly Installation[]): readonly string[] {
-  const logs = onNode.flatMap(logDirectoriesOf);
+  const own = logDirectoriesOf(installation);
+  if (own.length === 0) return [];
+  const logs = onNode.flatMap((each) => (each === installation ? own : logDirectoriesOf(each)));
   const data = onNode.flatMap(dataDirectoriesOf);
   const isShared = (path: string): boolean =>
     isSystemDirectory(path) ||
     data.some((other) => isWithin(other, path)) ||
     logs.some((other) => other !== path && isWithin(other, path));
-  return [...new Set(logDirectoriesOf(installation))].filter((path) => !isShared(path));
+  return [...new Set(own)].filter((path) => !isShared(path));
 }
 
 function logDirectoriesOf(installation: Installation): readonly string[] {

@@ -68,6 +68,9 @@ export function* eachMember(groups: readonly SettingGroup[]): Iterable<MemberSet
  * reads. For a rule that is too slow for every member, such as one that compares pairs. Other rules visit all members.
  */
 export function distinctMembers(members: readonly Member[], keys: readonly string[]): readonly Member[] {
+  // Fast path: most members are like the previous one.
+  const candidates = members.filter((member, index) => !isAlike(member, members[index - 1], keys));
+  if (candidates.length < 2) return candidates;
   const ids = new Map<Setting | undefined, number>();
   const identify = ({ settings, invalidOptions }: Member, key: string): number => {
     if (invalidOptions.has(key)) return -1;
@@ -75,8 +78,6 @@ export function distinctMembers(members: readonly Member[], keys: readonly strin
     if (!ids.has(setting)) ids.set(setting, ids.size);
     return ids.get(setting) ?? -1;
   };
-  // Fast path: most members are like the previous one.
-  const candidates = members.filter((member, index) => !isAlike(member, members[index - 1], keys));
   return firstOfEach(candidates, (member) => `${member.version} ${keys.map((key) => identify(member, key)).join()}`);
 }
 

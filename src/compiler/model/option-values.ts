@@ -54,6 +54,7 @@ export function isSet(member: Member, facts: OptionFacts): boolean | undefined {
   // Some values are written by leaving the option out, such as `clientPort = 0`, so the daemon never gets them.
   if (setting !== undefined) return isPassed(setting);
   if (outsideValue(member, facts) !== undefined) return true;
+  if (jvmWords(member).length === 0) return false;
   const start = propertyStart(member, facts);
   // No visible property sets the option. A secret could, unless the daemon reads this option only from its file.
   if (start === undefined || member.role.target.notProperties.includes(facts.name)) return false;
@@ -69,6 +70,7 @@ export function isNameSet(member: Member, name: string): boolean | undefined {
 
 /** The value that an option gets from a Java property or an environment variable. It isn't validated. */
 export function outsideValue(member: Member, facts: OptionFacts): Text | undefined {
+  if (hasNoJavaSettings(member)) return undefined;
   const start = propertyStart(member, facts);
   // `publicStart` is the text before a word's first secret: `-Dpassword=` for "-Dpassword=${secret}".
   const word = start === undefined ? undefined : jvmWords(member).findLast((each) => publicStart(each).includes(start));
@@ -85,7 +87,16 @@ function propertyStart({ role }: Member, { name, systemProperty }: OptionFacts):
 }
 
 /** The JVM options of the cluster file: those in variables that Java gets, and those in `jvm { options }`. */
-export const jvmWords = memoize((member: Member): readonly Text[] => {
+export function jvmWords(member: Member): readonly Text[] {
+  return hasNoJavaSettings(member) ? [] : listJvmWords(member);
+}
+
+/** True for most members of a large cluster, which then need no cache entry. */
+function hasNoJavaSettings({ jvm, environment }: Member): boolean {
+  return jvm.size === 0 && environment.length === 0;
+}
+
+const listJvmWords = memoize((member: Member): readonly Text[] => {
   const names = member.environment.length === 0 ? [] : jvmVariables(member);
   const variables = member.environment.filter(({ name }) => names.includes(name));
   return [...variables.flatMap(({ text }) => wordsIn(text)), ...jvmArguments(member)];

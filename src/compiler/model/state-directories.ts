@@ -57,8 +57,12 @@ export function normalizePath(path: string): string {
   return normalize(path) || "/";
 }
 
+/** Matches most paths that need no change, which is much faster than splitting them. */
+const isNormal = /^(?!.*\/[/.])\/.*[^/]$/s;
+
 /** Puts one slash before each name. `..` stays, because the name before it can be a symbolic link. */
 function normalize(path: string): string {
+  if (isNormal.test(path)) return path;
   const names = path.split("/").filter((name) => name !== "" && name !== ".");
   return names.map((name) => `/${name}`).join("");
 }

@@ -4,7 +4,7 @@ import { compareVersions, inVersionRange, type Version } from "../catalog/versio
 import { printValue, readText } from "../catalog/types.ts";
 import type { Value } from "../catalog/value.ts";
 import { findCounterpart, findOption } from "../link/roles/option-lookup.ts";
-import { memoize, memoizeByText } from "../../support/memoize.ts";
+import { memoize, memoizeByText, memoizeText } from "../../support/memoize.ts";
 import type { Member, Setting } from "../model/cluster.ts";
 import { passedText } from "../model/secret-settings.ts";
 import { isKnown, mapText, Secret, SecretDigest, type Text } from "../../support/secret.ts";
@@ -54,6 +54,15 @@ export function defaultOf(target: DaemonTarget, version: Version, name: string):
  * does in the nearest version that has it, so adding or removing an option is not a change in itself.
  */
 export function impliedValue(target: DaemonTarget, version: Version, name: string): RecordValue | undefined {
+  return impliedValues(target, version)(name);
+}
+
+/** Cached, because a comparison asks for the same options on every node. */
+const impliedValues = memoizeByText((target: DaemonTarget, version) =>
+  memoizeText((name) => findImpliedValue(target, version, name)),
+);
+
+function findImpliedValue(target: DaemonTarget, version: Version, name: string): RecordValue | undefined {
   const facts = target.options.get(name);
   const own = findCounterpart(target, version, name);
   if (facts === undefined || own !== undefined) return defaultOf(target, version, own?.name ?? name);

@@ -1,7 +1,9 @@
 // Decides which of a project's files are the main files of clusters, and which are only included.
+import { memoize } from "../../support/memoize.ts";
 import { findAmendments } from "../link/amend/amendments.ts";
 import { inheritanceOf } from "../link/amend/inheritance.ts";
 import { parseFiles, type FindFiles, type FoundFile } from "../link/includes.ts";
+import type { Source } from "../text/source.ts";
 
 /** Finds the main files among `files`. Maps the real path of each to the real paths of itself and its includes. */
 export function findMainFiles(
@@ -24,9 +26,12 @@ export function findMainFiles(
   return mainFiles;
 }
 
+/** Avoids parsing most files. Cached, because the editor looks for the main files again after each edit. */
+const mayInclude = memoize(({ text }: Source) => text.includes("include"));
+
 /** A cluster that another one amends is both an included file and a main file. */
 function baseOf(main: FoundFile, find: FindFiles): FoundFile | undefined {
-  if (!main.source.text.includes("include")) return undefined;
+  if (!mayInclude(main.source)) return undefined;
   const { files, includes } = parseFiles(main, find);
   const amendments = findAmendments(files, includes, () => undefined);
   return inheritanceOf(files, includes, amendments)?.base;
@@ -35,7 +40,7 @@ function baseOf(main: FoundFile, find: FindFiles): FoundFile | undefined {
 /** The real paths of a file and of the files that it includes. */
 export function reachableFrom(main: FoundFile, find: FindFiles): ReadonlySet<string> {
   const reached = new Set([main.identity]);
-  if (!main.source.text.includes("include")) return reached;
+  if (!mayInclude(main.source)) return reached;
   parseFiles(main, (pattern, from) => {
     const found = find(pattern, from);
     if (!("reason" in found)) for (const { identity } of found) reached.add(identity);

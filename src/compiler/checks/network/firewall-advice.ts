@@ -25,7 +25,8 @@ type AddressKinds = ReadonlySet<Address["kind"]>;
 export function firewallAdvice(cluster: Cluster, affected?: readonly Node[]): Advice | undefined {
   const nodes = [...new Set(membersOf(cluster.roles).map(({ node }) => node))];
   if (!(affected ?? nodes).every(({ platform }) => supportsFirewall(platform))) return undefined;
-  const nodeAddressKinds = new Set(nodes.flatMap((node) => sourceAddressesOf(cluster, node).map(({ kind }) => kind)));
+  const nodeAddressKinds = new Set<Address["kind"]>();
+  for (const node of nodes) for (const { kind } of sourceAddressesOf(cluster, node)) nodeAddressKinds.add(kind);
 
   const steps = [
     advise`set ${assignment(clusterOwner, "firewall", "nftables")} in the cluster block`,

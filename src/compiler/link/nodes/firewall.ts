@@ -65,7 +65,8 @@ export function createFirewallReader(
     let shared: NodeFirewall | undefined;
     return (view: NodeView): NodeFirewall => (isPerNode ? read(block, view) : (shared ??= read(block, view)));
   });
-  return (block, view) => readerOf(block)(view);
+  // Most nodes set neither key, and share the result of the cluster block.
+  return (block, view) => readerOf(firewallSettings.some((key) => block.settings.has(key)) ? block : cluster)(view);
 }
 
 function readSource(datum: Datum, report: Report): Address | undefined {

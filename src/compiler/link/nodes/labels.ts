@@ -81,9 +81,10 @@ export function checkLabels(
 
 /** The nodes of one declaration share a block, whose labels are listed once. */
 function collectLabels({ drafts }: Nodes): readonly Label[] {
-  return firstOfEach([...drafts.values()], ({ block }) => block).flatMap(({ block, syntax }) =>
-    Array.from(block.settings.values(), ({ key, keySpan, value }): Label => ({ key, keySpan, value, block, syntax })),
-  );
+  const labels: Label[] = [];
+  for (const { block, syntax } of firstOfEach(drafts.values(), ({ block }) => block))
+    for (const { key, keySpan, value } of block.settings.values()) labels.push({ key, keySpan, value, block, syntax });
+  return labels;
 }
 
 function guessMeaning(key: string, { declared, daemons, domainsInUse }: Context): Guesses {

@@ -121,16 +121,21 @@ export function reportPasswords(
   }
 }
 
-/** The plain strings in a value, each with its key. */
-function namedStrings(datum: Datum, name: string): readonly { name: string; string: Plain }[] {
-  if (isPlain(datum)) return [{ name, string: datum }];
-  if (datum.kind === "list") return datum.items.flatMap((item) => namedStrings(item, name));
-  if (datum.kind !== "map") return [];
+interface NamedString {
+  readonly name: string;
+  readonly string: Plain;
+}
+
+/** Adds the plain strings in a value to `found`, each with its key. */
+function namedStrings(datum: Datum, name: string, found: NamedString[] = []): readonly NamedString[] {
+  if (isPlain(datum)) found.push({ name, string: datum });
+  if (datum.kind === "list") for (const item of datum.items) namedStrings(item, name, found);
+  if (datum.kind !== "map") return found;
   // Mesos lists variables and parameters as `{ name, value }` or `{ key, value }`.
   const label = datum.entries.find(({ key }) => key === "name" || key === "key")?.value;
-  return datum.entries.flatMap(({ key, value }) =>
-    namedStrings(value, key === "value" && label !== undefined ? (plainText(label) ?? key) : key),
-  );
+  for (const { key, value } of datum.entries)
+    namedStrings(value, key === "value" && label !== undefined ? (plainText(label) ?? key) : key, found);
+  return found;
 }
 
 /** Creates a setting with its formatted value. `spans` is omitted for settings that aren't in the cluster file. */

@@ -1,6 +1,7 @@
 // Finds the ports of a service that accept other hosts without credentials, before any firewall.
 //
 // For an ensemble of three servers with `users` and nothing else, these are 2888 and 3888.
+import { memoize } from "../../../support/memoize.ts";
 import type { Member } from "../cluster.ts";
 import { applies } from "../conditions.ts";
 import { effectiveAssignments, jvmCommandLine } from "../java/jvm-command-line.ts";
@@ -10,12 +11,12 @@ import { electsOverUdp, hasJavaAgent, isBound, mayListen, optionText, type Unbou
 import { isLoopback } from "./loopback.ts";
 import { portsOf, type Port } from "./ports.ts";
 
-export function anonymousPortsOf(member: Member): readonly Port[] {
+export const anonymousPortsOf = memoize((member: Member): readonly Port[] => {
   // Only a follower opens the port for observers, so a standalone server doesn't.
   return portsOf(member)
     .filter(({ facts }) => facts.serves !== "observers" || hasPeers(member))
     .filter((port) => !requiresCredentials(port) && !isBoundToLoopback(port));
-}
+});
 
 function hasPeers(member: Member): boolean {
   return portsOf(member).some(({ facts }) => facts.serves === "peers");

@@ -61,11 +61,12 @@ const nodesByHost = memoize(
 /** The kernel chooses the source address by the route, so every address of any service on the node counts. */
 export function sourceAddressesOf(cluster: Cluster, node: Node): readonly Address[] {
   const { name, span, address = { text: name, kind: "name", span }, sourceAddresses = [] } = node;
-  const others = membersOn(cluster, node)
-    .flatMap((member) => [...otherHostsOf(member), ...advertisedAddresses(member)])
-    .filter((text) => text !== address.text && !isLoopback(text) && !isWildcard(text))
-    .map((text): Address => ({ text, kind: addressKind(text), span }));
-  const all = [address, ...others];
+  const all: Address[] = [address];
+  for (const member of membersOn(cluster, node)) {
+    for (const text of [...otherHostsOf(member), ...advertisedAddresses(member)])
+      if (text !== address.text && !isLoopback(text) && !isWildcard(text))
+        all.push({ text, kind: addressKind(text), span });
+  }
   return sourceAddresses.length === 0 ? all : [...all.filter(({ kind }) => kind !== "name"), ...sourceAddresses];
 }
 

@@ -126,8 +126,7 @@ function scanToken(scan: Scan, token: Token): void {
   if (startsLine(token, peek(scan, -1))) scan.firstOnLine = token;
   // Sections are closed first, because the repairs depend on which bracket the token is in.
   closeYamlSections(scan, token);
-  const isRepaired = selectRepairs(token).some((repair) => repair(scan, token));
-  if (isRepaired) return;
+  for (const repair of selectRepairs(token)) if (repair(scan, token)) return;
   trackBrackets(scan, token);
   consume(scan, 1, token);
 }
