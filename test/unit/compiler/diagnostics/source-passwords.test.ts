@@ -1,6 +1,6 @@
-// The search for passwords reuses its results for unchanged files.
+// The shortcuts in the search for passwords: it reuses its results for unchanged files, and compares few names for typos.
 import { expect, test } from "vitest";
-import { findSourcePasswords } from "../../../../src/compiler/diagnostics/source-passwords.ts";
+import { findSourcePasswords, isPasswordKey } from "../../../../src/compiler/diagnostics/source-passwords.ts";
 import { spanText, type Source } from "../../../../src/compiler/text/source.ts";
 
 const sourceOf = (name: string, text: string): Source => ({ uri: name, name, text });
@@ -13,3 +13,16 @@ test("a variable in an unchanged file is a password while another file uses it a
   expect(foundWith("ensemble main on m* { users { kafka = $a } }")).toEqual(["hunter2"]);
   expect(foundWith("masters on m* { cluster = $a }")).toEqual([]);
 });
+
+test.each(["password", "passphrase", "credentials", "superdigest", "secret"])(
+  "a key that ends with %s is recognized with a typo at any position",
+  (word) => {
+    const typos = [...word].flatMap((letter, index) => {
+      const [before, after] = [word.slice(0, index), word.slice(index + 1)];
+      return ["", "x", `x${letter}`]
+        .map((typed) => before + typed + after)
+        .concat(before + after.slice(0, 1) + letter + after.slice(1));
+    });
+    expect(typos.filter((typo) => !isPasswordKey(`ssl.key${typo}`))).toEqual([]);
+  },
+);
