@@ -1,6 +1,7 @@
 // Decides which diagnostics are reported, by applying `allow` comments and the severities in mesosc.json.
 import { applyAllows } from "./checks/apply-allows.ts";
 import { checks, checksOfChanges } from "./checks/checks.ts";
+import ensembleOutdated from "./checks/clients/ensemble-outdated.ts";
 import { comparisonSkipped, portShared, stateShared } from "./checks/codes.ts";
 import { relocate } from "./checks/inherited/relocate.ts";
 import { knownCodes } from "./codes.generated.ts";
@@ -120,6 +121,7 @@ function skippedCodes(change: ChangeFindings | undefined, { host }: Options): Re
     comparisonSkipped.code,
     portShared.code,
     stateShared.code,
+    ensembleOutdated.code,
   ]);
 }
 

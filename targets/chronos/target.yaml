@@ -151,6 +151,7 @@ taskAccess:
 
 rollout:
   restart: leader-last
+  meetAt: zk_hosts
   until: it responds to /ping
   stableSeconds: 5
   restartDelay: 5

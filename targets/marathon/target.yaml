@@ -373,6 +373,7 @@ taskAccess:
 
 rollout:
   restart: leader-last
+  meetAt: zk
   until: it responds to /ping
   stableSeconds: 5
   restartDelay: 5

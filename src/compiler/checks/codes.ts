@@ -124,9 +124,9 @@ export const stateShared = declare({
   code: "state-shared",
   severity: "warning",
   title: "ZooKeeper path used by two clusters",
-  why: `Masters that use the same path in the same ZooKeeper ensemble take part in one election, so the agents of both clusters register with one leader, which may belong to either cluster. Two Marathons or two Chronos instances with the same path also share their apps or jobs. The usual cause is a copied file that uses the same external ensemble.
+  why: `Masters that use the same path in the same ZooKeeper ensemble take part in one election, so the agents of both clusters register with one leader, which may belong to either cluster. Two Marathons or two Chronos instances with the same path also share their apps or jobs, and two declared clients that store data, such as Kafka clusters, become one. Two declarations of a product with the same addresses are the same client. The usual cause is a copied file that uses the same external ensemble.
 
-\`mesosc check\` compares all cluster files that it checks in one run. Two files are alternatives for one cluster if they run masters or frameworks on a common host, or if they have the same cluster name and any common host. Clusters with different SSH jump hosts are in separate networks. Change the path of a cluster that isn't running yet, because a framework with a new path starts without its state.`,
+\`mesosc check\` compares all cluster files that it checks in one run. Two files are alternatives for one cluster if they run masters or frameworks on a common host, or if they have the same cluster name and any common host. Clusters with different SSH jump hosts are in separate networks. Change the path of a cluster that isn't running yet, because a framework or a client with a new path starts without its state.`,
   bad: {
     "cluster.mesos": `
 cluster staging { os = debian12  versions { mesos = 1.11.0 } }

@@ -18,6 +18,7 @@ export { default as clientRequirement } from "./clients/client-requirement.ts";
 export { default as clientTimeout } from "./clients/client-timeout.ts";
 export { default as clientTls } from "./clients/client-tls.ts";
 export { default as ensembleIncompatible } from "./clients/ensemble-incompatible.ts";
+export { default as ensembleOutdated } from "./clients/ensemble-outdated.ts";
 export { default as ensembleTlsOnly } from "./clients/ensemble-tls-only.ts";
 export { default as externalTwoServers } from "./clients/external-two-servers.ts";
 export { default as zkCredentials } from "./clients/zk-credentials.ts";

@@ -12,12 +12,14 @@ import type { ClientRecord, ServiceRecord } from "./record.ts";
 /** The clients that open a ZooKeeper session. How the others connect follows from the records of the services. */
 export const clientRecords = memoize((cluster: Cluster): readonly ClientRecord[] =>
   cluster.clients.flatMap((client) => {
-    const { name, zk } = client;
+    const { name, product, zk } = client;
     const access = clientAccess(client, cluster);
     if (zk === undefined || access === undefined) return [];
     return {
       name,
+      product: product?.name === name ? undefined : product?.name,
       ensemble: zk.ensemble,
+      aliasOf: access.ensemble.aliasOf,
       servers: access.servers.map(({ host, port }) => `${isIPv6(host) ? `[${host}]` : host}:${port}`),
       path: zk.path,
       tls: access.tls,

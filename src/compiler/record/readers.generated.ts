@@ -52,7 +52,9 @@ const readPredecessor = fields.objectOf({
 
 const readClientRecord = fields.objectOf({
   name: fields.requiredString,
+  product: fields.optional(fields.readString),
   ensemble: fields.requiredString,
+  aliasOf: fields.optional(fields.readString),
   servers: fields.listOf(fields.readString),
   path: fields.readString,
   tls: fields.readBoolean,

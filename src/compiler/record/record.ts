@@ -132,8 +132,12 @@ export type AccessParts = Readonly<Record<string, RecordText>>;
 export interface ClientRecord {
   /** @minLength 1 */
   readonly name: string;
+  /** Only if it differs from the name: `kafka` in `client kafka as events`. Earlier records lack it. */
+  readonly product?: string | undefined;
   /** @minLength 1 */
   readonly ensemble: string;
+  /** The original, if `ensemble` is an alias. Earlier records lack it. */
+  readonly aliasOf?: string | undefined;
   /** `10.0.0.1:2181` */
   readonly servers: readonly string[];
   readonly path: string;

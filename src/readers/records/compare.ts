@@ -12,6 +12,7 @@
 // missing, is listed in `notCompared` instead.
 import type { DaemonTarget, Targets } from "../../compiler/targets/target.ts";
 import type { ClusterRecord, NodeRecord, ServiceRecord } from "../../compiler/record/record.ts";
+import { findNamesake, findSameHost } from "../../compiler/record/same-host.ts";
 import { printSettingName } from "./setting-name.ts";
 import type { HostName } from "./compare-values.ts";
 import { compareServices, type Change, type NotCompared } from "./compare-settings.ts";
@@ -80,17 +81,12 @@ export function compare(
   return { services, notCompared };
 }
 
-/**
- * The previous nodes under their new names. A renamed node is recognized by its address. A node with a new address is treated
- * as a different host, because its data may not be there; the old host is then named after its address.
- */
+/** The previous nodes under their new names. A replaced host, whose name has passed to another, is named after its address. */
 export function withNewNames(before: readonly NodeRecord[], after: readonly NodeRecord[]): readonly NodeRecord[] {
-  const names = new Map(after.map(({ name, address }) => [address ?? name, name]));
-  const addresses = new Map(after.map(({ name, address }) => [name, address]));
   return before.map((node) => {
     const { name, address } = node;
-    const isNameTaken = address !== undefined && addresses.get(name) !== undefined;
-    const newName = names.get(address ?? name) ?? (isNameTaken ? address : name);
+    const isNameTaken = address !== undefined && findNamesake(after, name) !== undefined;
+    const newName = findSameHost(after, name, address)?.name ?? (isNameTaken ? address : name);
     return newName === name ? node : { ...node, name: newName };
   });
 }

@@ -13,7 +13,7 @@ export default declareChangeCheck({
 
 \`mesosc plan\` assumes that the host was replaced: it stops the services on the old host and starts new ones, which replicate their data from their peers. \`mesosc apply\` follows the same plan. If it finds the old services at the new address, it records that the host is the same, and plans again.
 
-If you deploy manually, stop the services on the old host yourself: two ZooKeeper servers with the same ID interfere with each other.`,
+If you deploy manually, stop the services on the old host yourself: two ZooKeeper servers with the same ID interfere with each other. If an agent's host only has a new address, drain the agent first, because it refuses to restart with a different \`hostname\`.`,
   bad: {
     before: "masters on m[1..3]",
     "cluster.mesos": `

@@ -5,9 +5,9 @@
 //     z1, z2, z3 of main    k1, k2, k3, which replace them in main        yes: the ensemble's name
 //     z1, z2, z3 of main    a load balancer with `alias_of = main`        yes: the alias has main's addresses
 //     z1, z2, z3 of main    k1, k2, k3 of another ensemble                no
+//     external x1, x2, x3   external y1, y2, y3, under any name           unknown
 //
-// A name counts only while the ensemble stays managed, or stays external: new servers have no way to get external data. Snapshots,
-// imported records and those of mesosc 0.10 and earlier have no names for external addresses.
+// Only the name of a managed ensemble counts, because a rollout passes its data to its new servers.
 import { memoize } from "../../../support/memoize.ts";
 import {
   addressesOf,
@@ -31,9 +31,7 @@ export interface ClientList {
   readonly host: string;
 }
 
-/**
- * `previous` must have the current names of the ensembles. Undefined if only the name could tell, and the previous state lacks it.
- */
+/** `previous` must have the current names of the ensembles. Undefined if external servers are replaced by other external ones. */
 export function keepsEnsemble(
   from: ClientList,
   to: ClientList,
@@ -43,16 +41,22 @@ export function keepsEnsemble(
   if (from.servers.join() === to.servers.join()) return true;
   const [oldAddresses, newAddresses] = [addressesIn(from, cluster), addressesIn(to, cluster)];
   if (isSameEnsemble(previousEnsemble(from, cluster, previous), ensembleAt(cluster, newAddresses))) return true;
-  const { names, remaining } = previousNames(cluster)(previous);
-  if (oldAddresses.some((address) => names.has(address) || ensemblesAt(cluster, address).length > 0)) return false;
-  // A managed ensemble that is new has no data, whatever its name.
-  const candidates = newAddresses.flatMap((address) => ensemblesAt(cluster, address));
-  return candidates.some(({ name }) => remaining.has(name)) ? undefined : false;
+  const { managed } = previousNames(cluster)(previous);
+  const wasKnown = oldAddresses.some((address) => managed.has(address) || ensemblesAt(cluster, address).length > 0);
+  const isManaged = [...ensembleAt(cluster, newAddresses)].some((address) =>
+    ensemblesAt(cluster, address).some(({ external }) => !external),
+  );
+  return wasKnown || isManaged ? false : undefined;
 }
 
 /** The declared ensemble that a previous list referred to. Undefined if it is no longer declared. */
 export function previousEnsembleName(list: ClientList, cluster: Cluster, previous: ClusterRecord): string | undefined {
   return [...previousEnsemble(list, cluster, previous)].flatMap((address) => ensemblesAt(cluster, address))[0]?.name;
+}
+
+/** Whether a declared ensemble has the address of this previous server. */
+export function isDeclaredServer(node: NodeRecord, service: ServiceRecord, cluster: Cluster): boolean {
+  return clientAddresses(node, service, cluster).some((address) => ensemblesAt(cluster, address).length > 0);
 }
 
 function previousEnsemble(list: ClientList, cluster: Cluster, previous: ClusterRecord): EnsembleAddresses {
@@ -84,8 +88,8 @@ function addressesIn({ servers, host: ownHost }: ClientList, cluster: Cluster): 
 }
 
 /**
- * `names` has the ensemble for each previous address of a ZooKeeper server. `remaining` has the declared ensembles that can
- * continue one with their name.
+ * `names` has the ensemble for each previous address of a ZooKeeper server or an alias, and `managed` has only those of managed
+ * servers. `remaining` has the ensembles that are managed before and after the change.
  */
 const previousNames = memoize((cluster: Cluster) =>
   memoize(({ nodes }: ClusterRecord) => {
@@ -100,10 +104,16 @@ const previousNames = memoize((cluster: Cluster) =>
         return addressesIn({ servers, host: node.address ?? node.name }, cluster).map((each) => [each, name] as const);
       }),
     );
+    const ofClients = all.flatMap(({ service: { clients = [] } }) =>
+      clients.flatMap(({ servers, ensemble, aliasOf = ensemble }) =>
+        addressesIn({ servers, host: "localhost" }, cluster).map((each) => [each, aliasOf] as const),
+      ),
+    );
     const wereManaged = new Set(managed.map(([, name]) => name));
-    const remaining = cluster.ensembles.filter((each) => each.external !== wereManaged.has(each.name));
+    const remaining = cluster.ensembles.filter((each) => !each.external && wereManaged.has(each.name));
     return {
-      names: new Map([...external, ...managed]),
+      names: new Map([...ofClients, ...external, ...managed]),
+      managed: new Map(managed),
       remaining: new Set<string | undefined>(remaining.map(({ name }) => name)),
     };
   }),
@@ -113,8 +123,9 @@ const previousNames = memoize((cluster: Cluster) =>
 function clientAddresses(node: NodeRecord, { id, options }: ServiceRecord, cluster: Cluster): readonly string[] {
   const value = options[serverKey(id)];
   const line = isAddress(value) ? value : undefined;
-  const port = options["clientPort"] ?? line?.client?.replace(/.*:/, "");
-  if (typeof port !== "string") return [];
+  const ports = [options["clientPort"] ?? line?.client?.replace(/.*:/, ""), options["secureClientPort"]];
   const hosts = [node.address ?? node.name, line?.host, options["clientPortAddress"]];
-  return hosts.flatMap((host) => (typeof host === "string" ? serverAddress(cluster, host, port) : []));
+  return ports
+    .filter((port) => typeof port === "string")
+    .flatMap((port) => hosts.flatMap((host) => (typeof host === "string" ? serverAddress(cluster, host, port) : [])));
 }

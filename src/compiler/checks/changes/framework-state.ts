@@ -21,14 +21,17 @@ export interface ZkMove {
   readonly fromServers?: ClientList;
 }
 
+interface PlacedService {
+  readonly service: ServiceRecord;
+  readonly host: string;
+}
+
 interface ZkComparison {
   readonly option: string;
   /** The old path. */
   readonly from: string;
   /** Undefined if the member keeps this state. */
   readonly move: ZkMove | undefined;
-  /** The old servers, if the path is the same, and it is unknown whether the ensemble is. */
-  readonly unconfirmed?: ClientList;
 }
 
 /**
@@ -39,7 +42,12 @@ export function predecessorOf(member: Member, previous: ClusterRecord): ServiceR
   const { role } = member;
   const own = previousService(member, previous);
   if (own !== undefined || role.kind !== "framework" || remainingMembers(role)(previous).length > 0) return own;
-  return indexOf(previous).byRole.get(`${role.target.name} ${role.name}`)?.[0];
+  return previousServicesOf(role, previous)[0]?.service;
+}
+
+/** The role's previous services on all hosts, including those that it has left. */
+export function previousServicesOf({ target, name }: Role, previous: ClusterRecord): readonly PlacedService[] {
+  return indexOf(previous).byRole.get(`${target.name} ${name}`) ?? [];
 }
 
 /** The predecessor whose state the member starts with. Undefined if the member is new, or if any of its state has moved. */
@@ -66,13 +74,11 @@ export function foundZkState(
   cluster: Cluster,
   previous: ClusterRecord,
 ): ZkComparison | undefined {
-  return compareZkState(member, before, cluster, previous).find(
-    ({ move, unconfirmed }) => move === undefined && unconfirmed === undefined,
-  );
+  return compareZkState(member, before, cluster, previous).find(({ move }) => move === undefined);
 }
 
 /** Omits the options whose value is invalid or unknown. */
-export function compareZkState(
+function compareZkState(
   member: Member,
   before: ServiceRecord,
   cluster: Cluster,
@@ -94,8 +100,8 @@ export function compareZkState(
     if (isServerList(oldList) && isServerList(newList)) {
       const fromServers = { servers: oldList.servers, host: indexOf(previous).hosts.get(before) ?? node.name };
       const isKept = keepsEnsemble(fromServers, { servers: newList.servers, host: node.name }, cluster, previous);
-      if (isKept === undefined && !hasOtherPath) return [{ option, from, move: undefined, unconfirmed: fromServers }];
-      if (isKept !== true)
+      // If that is unknown, replaced-servers.ts reports the ensemble.
+      if (isKept === false)
         return [{ option, from, move: { option: hasOtherPath ? option : listOption, from, fromServers } }];
     }
     return [{ option, from, move: hasOtherPath ? { option, from } : undefined }];
@@ -114,10 +120,15 @@ const remainingMembers = memoize(({ members }: Role) =>
   memoize((previous: ClusterRecord) => members.filter((member) => previousService(member, previous) !== undefined)),
 );
 
-const indexOf = memoize(({ nodes }: ClusterRecord) => ({
-  byRole: groupBy(
-    nodes.flatMap(({ services, unreached }) => (unreached === undefined ? services : [])),
-    ({ program, role }) => `${program} ${role ?? ""}`,
-  ),
-  hosts: new Map(nodes.flatMap(({ name, address, services }) => services.map((each) => [each, address ?? name]))),
-}));
+const indexOf = memoize(({ nodes }: ClusterRecord) => {
+  const all = nodes.flatMap(({ name, address, services, unreached }) =>
+    services.map((service) => ({ service, host: address ?? name, unreached })),
+  );
+  return {
+    byRole: groupBy(
+      all.filter(({ unreached }) => unreached === undefined),
+      ({ service: { program, role } }) => `${program} ${role ?? ""}`,
+    ),
+    hosts: new Map(all.map(({ service, host }) => [service, host])),
+  };
+});

@@ -4,6 +4,7 @@ import type { Option } from "../../catalog/option.ts";
 import { inVersionRange } from "../../catalog/version.ts";
 import { advise, assignment, together, type Advice, type Help } from "../../diagnostics/advice.ts";
 import { formatList } from "../../diagnostics/wording.ts";
+import { joinNames } from "../../link/names/collapse-ranges.ts";
 import { missingAbility } from "../../model/abilities.ts";
 import { type Member, type Role, settingOf } from "../../model/cluster.ts";
 import { conditionAdvice } from "../member-advice.ts";
@@ -48,7 +49,7 @@ To drain the agent manually, send this request to the leading master (Mesos 1.9 
     curl MASTER:5050/api/v1 -H 'Content-Type: application/json' \\
       -d '{"type": "DRAIN_AGENT", "drain_agent": {"agent_id": {"value": "ID"}}}'
 
-Then send the agent SIGUSR1, and stop its service once the process has exited. Install the new files, move the link \`meta/slaves/latest\` out of its \`work_dir\`, and start the service. After a reboot, an agent accepts any change.
+Then send the agent SIGUSR1, and stop its service once the process has exited. Install the new files, move the link \`meta/slaves/latest\` out of its \`work_dir\`, and start the service. After a reboot, an agent accepts any change. A node with a new address counts as a new host, so its agent isn't compared.
 
 If you adopt a running cluster without importing it, mesosc has no previous state to compare with. In that case, keep the attributes and resources unchanged, and set \`hostname\` to the name shown in the master's web interface, because mesosc defaults it to the node's address.`,
   bad: {
@@ -142,7 +143,13 @@ function suggestRemedy(changes: Group<Change>, roles: readonly Role[], previous:
   const otherRoles = listRolesThatAlsoNeed(option, member, roles).filter(({ members }) => members.some(hadOption));
   const otherSettings = otherRoles.map((role) => suggestOldSetting(role, option, previous));
   if (hasSameOldValue(changes) && otherSettings.every((setting) => setting !== undefined)) {
-    const setting = assignment(member.role, option, toLiteral(oldValue, optionOf(member, option)));
+    const literal = toLiteral(oldValue, optionOf(member, option));
+    // A setting of the whole role would give the other nodes this value too, which may be one host's address.
+    const nodes = joinNames(nodeNames(changes.map((change) => change.member)));
+    const setting =
+      changes.length < member.role.members.length
+        ? `\`${option} = ${literal}\` in the block \`on ${nodes}\``
+        : assignment(member.role, option, literal);
     return advise`to keep it running, set ${together([setting, ...otherSettings], ", and ")}`;
   }
   const otherPlaces = otherRoles.map((role) => `, here and in ${roleTitle(role)}`).join("");

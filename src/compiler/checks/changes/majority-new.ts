@@ -1,8 +1,9 @@
 // majority-new: an ensemble in which new, empty servers can elect a leader on their own.
 import { formatList } from "../../diagnostics/wording.ts";
+import type { Node } from "../../model/cluster.ts";
 import { majority, hasWeights, votersOf } from "../../model/voters.ts";
 import { declareChangeCheck } from "../check.ts";
-import { previousIds } from "./previous.ts";
+import { previousIds, previousNode } from "./previous.ts";
 import { selectorSpan } from "../../model/spans.ts";
 
 export default declareChangeCheck({
@@ -32,9 +33,11 @@ ensemble main on m[1..5]`,
     for (const ensemble of cluster.ensembles) {
       const { name } = ensemble;
       const ids = previousIds(ensemble, cluster, previous);
-      const voters = votersOf(ensemble).flatMap(({ member }) => member?.node.name ?? []);
-      const old = voters.filter((node) => ids.has(node));
-      const added = voters.filter((node) => !ids.has(node));
+      const voters = votersOf(ensemble).flatMap(({ member }) => member?.node ?? []);
+      // A replaced server has an earlier ID, but no data.
+      const hasData = (node: Node): boolean => ids.has(node.name) && previousNode(node, previous) !== undefined;
+      const old = voters.filter(hasData).map((node) => node.name);
+      const added = voters.filter((node) => !hasData(node)).map((node) => node.name);
       if (ids.size === 0 || hasWeights(ensemble) || added.length < majority(voters.length)) continue;
       yield {
         span: selectorSpan(ensemble),

@@ -1,20 +1,14 @@
 // Looks up a cluster's nodes, services and ensembles in the previous state.
-import { memoize } from "../../../support/memoize.ts";
 import type { Cluster, Ensemble, Member, Node } from "../../model/cluster.ts";
 import { portsOf } from "../../model/network/ports.ts";
 import { normalizePath } from "../../model/state-directories.ts";
 import type { ClusterRecord, NodeRecord, RecordValue, ServiceRecord } from "../../record/record.ts";
+import { findNamesake, findSameHost } from "../../record/same-host.ts";
 import { impliedValue, isUnknownText, optionValue, printRecordValue } from "../../record/value.ts";
 
-/** Indexes nodes by name and also by address, because a host keeps its address when its node is renamed. */
-const lookup = memoize(({ nodes }: ClusterRecord) => ({
-  byName: new Map(nodes.map((node) => [node.name, node])),
-  byAddress: new Map(nodes.map((node) => [node.address, node])),
-}));
-
+/** Undefined for a new host, even if it replaces one with the same name. */
 export function previousNode({ name, address }: Node, previous: ClusterRecord): NodeRecord | undefined {
-  const { byName, byAddress } = lookup(previous);
-  return (address && byAddress.get(address.text)) ?? byName.get(name);
+  return findSameHost(previous.nodes, name, address?.text);
 }
 
 /** The previous services of the member's daemon on its node, whichever role they had. */
@@ -113,11 +107,14 @@ export function previousIds(
   return new Map(own.map(({ node, id }) => [names.get(node) ?? `former ${node}`, id]));
 }
 
-/** By previous name. If addresses have shifted among the names, a host is the node that has its address now. */
+/**
+ * By previous name. If addresses have shifted among the names, a host is the node that has its address now. A replaced server
+ * inherits the ID of its namesake, because the other servers identify it by that ID, and its host may only have a new address.
+ */
 function findCurrentNames(nodes: readonly Node[], previous: ClusterRecord): ReadonlyMap<string, string> {
   const names = new Map<string, string>();
   for (const node of nodes) {
-    const before = previousNode(node, previous);
+    const before = previousNode(node, previous) ?? findNamesake(previous.nodes, node.name);
     if (before === undefined) continue;
     const hasSameAddress = node.address !== undefined && before.address === node.address.text;
     if (hasSameAddress || !names.has(before.name)) names.set(before.name, node.name);

@@ -5,15 +5,20 @@
 import { advise, assignment, together, type Help } from "../../diagnostics/advice.ts";
 import { formatList } from "../../diagnostics/wording.ts";
 import { joinNames } from "../../link/names/collapse-ranges.ts";
-import { type Cluster, type Role, settingOf } from "../../model/cluster.ts";
+import { type Cluster, type Member, type Role, settingOf } from "../../model/cluster.ts";
 import { layoutOf } from "../../model/layout-of.ts";
 import { roleWithVerb, roleTitle } from "../../model/role-title.ts";
 import type { ClusterRecord } from "../../record/record.ts";
+import type { Span } from "../../text/source.ts";
 import { declareChangeCheck, mergeNodes, type Finding } from "../check.ts";
 import { zkAssignment } from "../clients/keep-credentials.ts";
+import { ownerOf } from "../clients/client-sessions.ts";
+import { findClientSuccessions, type ClientSuccession } from "./client-state.ts";
 import { previousEnsembleName } from "./ensemble-moves.ts";
-import { compareZkState, movedZkState, predecessorOf, serversOption, type ZkMove } from "./framework-state.ts";
+import { movedZkState, predecessorOf, serversOption, type ZkMove } from "./framework-state.ts";
 import { movedDirectories, previousService } from "./previous.ts";
+import { findReplacedEnsembles } from "./replaced-ensembles.ts";
+import { findReplacedServers } from "./replaced-servers.ts";
 import { findTakeovers } from "./takeovers.ts";
 import { settingSpan, spanKey } from "../../model/spans.ts";
 
@@ -29,11 +34,11 @@ export default declareChangeCheck({
   code: "state-moved",
   severity: "error",
   title: "changed state location",
-  why: `A service with an empty state directory starts as a new service and reports no error. An agent registers with a new ID, and its previous tasks are lost. Masters lose their registry, and a ZooKeeper server loses its data. Marathon and Chronos, which store their state at a path in a ZooKeeper ensemble, lose all their apps and jobs if the path or the ensemble changes, whichever nodes they run on. Unless a framework sets \`zk\`, it uses the ensemble of the masters.
+  why: `A service with an empty state directory starts as a new service and reports no error. An agent registers with a new ID, and its previous tasks are lost. Masters lose their registry, and a ZooKeeper server loses its data. Marathon and Chronos, which store their state at a path in a ZooKeeper ensemble, lose all their apps and jobs if the path or the ensemble changes, whichever nodes they run on. Unless a framework sets \`zk\`, it uses the ensemble of the masters. A declared client that stores data in ZooKeeper, such as Kafka or Solr, loses it in the same way. The default path of a framework or a client follows its name.
 
 mesosc therefore compares these directories and paths with the deployed state or the previous compile. To move the state, work on one node at a time: stop the service, move the directory while preserving ownership, and start the service with the new files. \`mesosc apply\` does this for masters and ZooKeeper servers, so this warning doesn't block it for those roles. An agent's directory is in use by its running tasks, so drain the agent instead and start it as a new agent.
 
-An ensemble remains the same if it keeps its name, or if its old and new servers have an address and port in common. A snapshot, an imported state and the output of mesosc 0.10 or earlier have no names for external servers. If all of those change, the ensemble can't be compared, and you get a notice.
+An ensemble remains the same if its old and new servers have an address and port in common, if \`alias_of\` connects them, or if mesosc manages it under the same name. If you replace all servers of an external ensemble at once, mesosc can't determine whether the new ones have the data, so the change is blocked until you allow it. The masters then restart together, as do the instances of each framework, so that they can't elect two leaders. Removing a managed ensemble while you add another is blocked too, because the new one starts without the data.
 
 Before Mesos 1.0, an agent without \`work_dir\` uses /tmp/mesos. When you start managing such an agent with mesosc, set \`work_dir = "/tmp/mesos"\` until you have drained it.`,
   bad: {
@@ -43,7 +48,17 @@ ensemble main on m[1..3] { dataDir = "/data/zookeeper" }
                                      ^^^^^^^^^^^^^^^^^ was /var/lib/zookeeper`,
   },
   good: ["/data/zookeeper", "/var/lib/zookeeper"],
-  *compare(cluster, previous): Iterable<Loss> {
+  *compare(cluster, previous): Iterable<Loss | Finding> {
+    const clients = findClientSuccessions(cluster, previous);
+    yield* findReplacedServers(cluster, previous, clients);
+    for (const client of clients) yield* findClientLoss(client, cluster, previous);
+    // The finding about a user of the ensemble is more specific, and one edit shouldn't require two comments.
+    const hasMovedUser =
+      clients.some(({ isSameEnsemble }) => isSameEnsemble === false) ||
+      cluster.frameworks.some((role) =>
+        listZkMoves(role, cluster, previous).some(({ fromServers }) => fromServers !== undefined),
+      );
+    if (!hasMovedUser) yield* findReplacedEnsembles(cluster, previous);
     // If a role gets the service of another, as when two ensembles are declared in a new order, the directories of both change.
     // `service-reassigned` reports that cause, and a setting wouldn't remove it. So this skips the role that takes the service,
     // if it had its `own` on the node, and the service's previous `owner`.
@@ -51,7 +66,6 @@ ensemble main on m[1..3] { dataDir = "/data/zookeeper" }
     const exchanging = new Set(exchanges.flatMap(({ member, own, owner }) => [own && member.role, owner?.role]));
     for (const role of cluster.roles.filter((each) => !exchanging.has(each))) {
       yield* findZkLosses(role, cluster, previous);
-      yield* findUnconfirmedEnsemble(role, cluster, previous);
       const moves = role.members.flatMap((member) => {
         const before = previousService(member, previous);
         const [moved] = before === undefined ? [] : movedDirectories(member, before);
@@ -88,13 +102,22 @@ ensemble main on m[1..3] { dataDir = "/data/zookeeper" }
   },
 });
 
-function* findZkLosses(role: Role, cluster: Cluster, previous: ClusterRecord): Iterable<Loss> {
-  const moves = role.members.flatMap((member) => {
+interface MemberMove extends ZkMove {
+  readonly member: Member;
+  readonly span: Span;
+}
+
+function listZkMoves(role: Role, cluster: Cluster, previous: ClusterRecord): readonly MemberMove[] {
+  return role.members.flatMap((member) => {
     const before = predecessorOf(member, previous);
     const move = before && movedZkState(member, before, cluster, previous);
     return move === undefined ? [] : { member, span: settingSpan(settingOf(member, move.option), role), ...move };
   });
-  const keyOf = ({ span, from, fromServers }: (typeof moves)[number]): string =>
+}
+
+function* findZkLosses(role: Role, cluster: Cluster, previous: ClusterRecord): Iterable<Loss> {
+  const moves = listZkMoves(role, cluster, previous);
+  const keyOf = ({ span, from, fromServers }: MemberMove): string =>
     `${spanKey(span)} ${from} ${fromServers?.servers.join() ?? ""}`;
   for (const { span, nodes, ...move } of mergeNodes(moves, keyOf)) {
     const { place, label, remedy } = describeZkMove(role, move, cluster, previous);
@@ -111,25 +134,26 @@ function* findZkLosses(role: Role, cluster: Cluster, previous: ClusterRecord): I
   }
 }
 
-/** Only a notice, because new addresses for the same ensemble are more common than a move that declares no earlier ensemble. */
-function* findUnconfirmedEnsemble(role: Role, cluster: Cluster, previous: ClusterRecord): Iterable<Loss> {
-  for (const member of role.members) {
-    const before = predecessorOf(member, previous);
-    const comparisons = before === undefined ? [] : compareZkState(member, before, cluster, previous);
-    for (const { option, from, unconfirmed } of comparisons) {
-      if (unconfirmed === undefined) continue;
-      yield {
-        span: settingSpan(settingOf(member, option), role),
-        severity: "information",
-        program: role.target.name,
-        option,
-        isMovedByPlaybook: false,
-        message: `${roleTitle(role)} keeps its state only if its new ZooKeeper servers are the same ensemble as ${formatList(unconfirmed.servers)}, which wasn't checked`,
-        label: "was at other addresses",
-        help: `the earlier state has no name for those servers; if they are another ensemble, move ${from} while the service is stopped`,
-      };
-    }
-  }
+function* findClientLoss(
+  { session: { client, zk }, before, fromServers, isSameEnsemble }: ClientSuccession,
+  cluster: Cluster,
+  previous: ClusterRecord,
+): Iterable<Finding> {
+  if (isSameEnsemble !== false && before.path === zk.path) return;
+  const name = isSameEnsemble === false ? previousEnsembleName(fromServers, cluster, previous) : zk.ensemble;
+  const path = before.path || "/";
+  const place = name === undefined ? `${path} at ${formatList(before.servers)}` : `${path} of ensemble ${name}`;
+  const remedy =
+    name === undefined
+      ? "use those servers again"
+      : advise`set ${assignment(ownerOf(client), "zk", name + path)} in client ${client.name}`;
+  const owner = before.name === client.name ? "the state" : `the state of client ${before.name}`;
+  yield {
+    span: zk.span,
+    message: `client ${client.name} starts without state: ${owner} is still in ${place}`,
+    label: name === undefined ? "was in another ensemble" : `was ${name}${path}`,
+    help: advise`${remedy}; if you copy the znodes while the client is stopped, or don't need them, add \`# mesosc: allow state-moved\`, followed by your reason`,
+  };
 }
 
 function describeZkMove(

@@ -7,7 +7,7 @@ import { settingSpan, spanKey } from "../../model/spans.ts";
 import { serverAddress, zkStatesOf } from "../../model/clients/zk-state.ts";
 import type { Span } from "../../text/source.ts";
 import { declareCheck, type Finding } from "../check.ts";
-import { ownerOf, sessionsOf, type Session } from "./client-sessions.ts";
+import { occupiedPaths, ownerOf, sessionsOf, storesData, type Session } from "./client-sessions.ts";
 
 export default declareCheck({
   code: "client-path",
@@ -56,7 +56,7 @@ function subtreesIn(cluster: Cluster, sessions: readonly Session[]): readonly Su
     );
   const ofClients = sessions.flatMap((session) => {
     const { client, zk, ensemble } = session;
-    const paths = zk.path === "" ? (client.product?.znodes ?? []) : [zk.path];
+    const paths = occupiedPaths(session);
     const servers = ensemble.servers.map(({ clientHost, clientPort }) =>
       serverAddress(cluster, clientHost, clientPort),
     );
@@ -72,7 +72,7 @@ function* overlaps(subtrees: readonly Subtree[]): Iterable<Finding> {
   const byPath = groupBy(subtrees, ({ path }) => `${path}/`);
   const ancestors: Subtree[] = [];
   for (const [prefix, sharing] of [...byPath].sort(([left], [right]) => (left < right ? -1 : 1))) {
-    const holder = sharing.find(storesData) ?? sharing[0];
+    const holder = sharing.find(hasData) ?? sharing[0];
     for (const other of sharing) yield* describeOverlap(holder, other);
     ancestors.length = ancestors.findLastIndex(({ path }) => prefix.startsWith(`${path}/`)) + 1;
     const parent = ancestors.at(-1);
@@ -81,9 +81,8 @@ function* overlaps(subtrees: readonly Subtree[]): Iterable<Finding> {
   }
 }
 
-/** A tool or an unknown product may only read the path. */
-function storesData({ session }: Subtree): boolean {
-  return session === undefined || (session.client.product?.path ?? session.client.product?.znodes) !== undefined;
+function hasData({ session }: Subtree): boolean {
+  return session === undefined || storesData(session.client);
 }
 
 /** Points at a client. `zk-path-shared` compares roles with each other. */
@@ -92,7 +91,7 @@ function* describeOverlap(outer: Subtree, inner: Subtree): Iterable<Finding> {
   if (own.session === undefined || own.owner === other.owner) return;
   const { client, zk } = own.session;
   const isShared = outer.path === inner.path;
-  const isError = isShared && storesData(outer) && storesData(inner);
+  const isError = isShared && hasData(outer) && hasData(inner);
   const path = `${outer.path}/`.startsWith(`/${client.name}/`) ? `/${client.name}-2` : `/${client.name}`;
   yield {
     span: own.span,

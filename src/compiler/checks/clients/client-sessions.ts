@@ -36,6 +36,21 @@ export const sessionsOf = memoize((cluster: Cluster): readonly Session[] =>
   }),
 );
 
+/** The sessions of products that keep data in ZooKeeper. */
+export function statefulSessions(cluster: Cluster): readonly Session[] {
+  return sessionsOf(cluster).filter(({ client, abilities }) => storesData(client) && abilities.usesZooKeeper !== false);
+}
+
+/** A tool or an unknown product may only read its path. */
+export function storesData({ product }: Client): boolean {
+  return (product?.path ?? product?.znodes) !== undefined;
+}
+
+/** A client at the root occupies only the top-level znodes of its product. */
+export function occupiedPaths({ client, zk }: Session): readonly string[] {
+  return zk.path === "" ? (client.product?.znodes ?? []) : [zk.path];
+}
+
 /** Skips products that no longer use ZooKeeper, and ensembles with invalid options. Both are already reported. */
 export function inEachSession(
   find: (session: Session, cluster: Cluster) => Iterable<Finding>,

@@ -31,6 +31,11 @@ export function areSeparateNetworks(left: ClusterFile, right: ClusterFile): bool
   return areDifferentHosts(left.checked.ssh?.jump, right.checked.ssh?.jump);
 }
 
+/** Whether the second cluster is a base of the first. */
+export function amends({ bases }: ClusterFile, { checked }: ClusterFile): boolean {
+  return bases.some(({ cluster }) => cluster?.name === checked.name);
+}
+
 export function areDifferentHosts(left: string | undefined, right: string | undefined): boolean {
   return left !== undefined && right !== undefined && normalHost(left) !== normalHost(right);
 }

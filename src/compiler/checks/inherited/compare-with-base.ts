@@ -21,6 +21,7 @@ import { isLoopback } from "../../model/network/loopback.ts";
 import { normalHost } from "../../model/network/normal-host.ts";
 import { roleTitle } from "../../model/role-title.ts";
 import { isWritten, settingSpan, spanKey, writtenKey } from "../../model/spans.ts";
+import ensembleOutdated, { findOutdatedLists } from "../clients/ensemble-outdated.ts";
 import { clusterOverlap, secretShared, valueInherited } from "../codes.ts";
 
 /** The help of these codes already says which amendment to write. */
@@ -31,7 +32,10 @@ export function compareWithBase(own: Linked, other: Linked): readonly Diagnostic
   if (cluster === undefined || base === undefined) return [];
   const hosts = sharedHosts(cluster, base);
   const paths = hosts.length > 0 ? [] : [...sharedPaths(cluster, base), ...sharedClientPaths(cluster, base)];
-  const overlaps = [...sharedName(cluster, base), ...hosts, ...paths];
+  // With hosts in common, the cluster has the base's ensembles itself.
+  const lists = hosts.length > 0 ? [] : [...findOutdatedLists(cluster, () => [base])];
+  const outdated = lists.map((finding) => diagnose(ensembleOutdated, finding.span, finding));
+  const overlaps = [...sharedName(cluster, base), ...hosts, ...paths, ...outdated];
   const values = [
     ...sharedSecrets(own, other, base.name),
     ...sharedAddresses(cluster, base),

@@ -1,41 +1,105 @@
-// Finds the masters and frameworks of different clusters that use the same path in the same ZooKeeper ensemble.
+// Finds the masters, frameworks and clients of different clusters that use the same path in the same ZooKeeper ensemble.
 import { firstOfEach, groupBy } from "../../../support/group-by.ts";
 import { memoize } from "../../../support/memoize.ts";
-import { advise } from "../../diagnostics/advice.ts";
+import { advise, assignment, type Help } from "../../diagnostics/advice.ts";
 import { diagnose } from "../../diagnostics/code.ts";
-import { ensemblesAt, routableAddresses, zkStatesOf, type ZkState } from "../../model/clients/zk-state.ts";
+import {
+  addressesOf,
+  ensemblesAt,
+  routableAddresses,
+  serverAddress,
+  zkStatesOf,
+} from "../../model/clients/zk-state.ts";
+import type { Client } from "../../model/clients/client.ts";
 import { usualStatePath } from "../../model/clients/zk-uses.ts";
 import { membersOf, type Role } from "../../model/cluster.ts";
 import { normalHost } from "../../model/network/normal-host.ts";
 import { roleTitle } from "../../model/role-title.ts";
 import { settingSpan } from "../../model/spans.ts";
 import type { Span } from "../../text/source.ts";
+import { occupiedPaths, ownerOf, statefulSessions } from "../clients/client-sessions.ts";
 import { zkAssignment } from "../clients/keep-credentials.ts";
 import { stateShared } from "../codes.ts";
-import { areSeparateNetworks, ownSpan, type ClusterFile, type Shared } from "./cluster-file.ts";
+import { amends, areSeparateNetworks, ownSpan, type ClusterFile, type Shared } from "./cluster-file.ts";
 
-/** A role's state, at one address of its ensemble. */
+/** The state of a role or a client, at one address of its ensemble. */
 interface Claim {
   readonly file: ClusterFile;
-  readonly state: ZkState;
   readonly address: string;
+  readonly path: string;
+  /** `framework marathon`, or `client kafka`. */
+  readonly title: string;
+  readonly span: Span;
+  readonly client?: Client;
+  /** The path that a suggestion extends with the cluster's name. */
+  readonly usualPath: string;
+  /** The setting that moves the state to a location such as `main/kafka`. */
+  assign(location: string): Help;
 }
 
 /** Each conflict is reported in the later file. */
 export function findSharedState(files: readonly ClusterFile[]): readonly Shared[] {
-  const byLocation = groupBy(files.flatMap(claimsOf), ({ address, state }) => address + state.path);
-  const conflicts = [...byLocation.values()].flatMap((claims) =>
+  const all = files.flatMap((file) => [...claimsOfRoles(file), ...claimsOfClients(file)]);
+  const conflicts = [...groupBy(all, ({ address, path }) => address + path).values()].flatMap((claims) =>
     claims.flatMap((own, index) => {
-      const other = claims.find((each, before) => before < index && areIndependent(own.file, each.file));
+      const other = claims.find((each, before) => before < index && isConflict(own, each));
       return other === undefined ? [] : [{ own, other }];
     }),
   );
-  return firstOfEach(conflicts, ({ own }) => own.state.role).map(({ own, other }) => describe(own, other));
+  return [...groupBy(conflicts, ({ own }) => own.file).values()]
+    .flatMap((inFile) => firstOfEach(inFile, ({ own }) => own.title))
+    .map(({ own, other }) => describe(own, other));
 }
 
-function claimsOf(file: ClusterFile): readonly Claim[] {
+function claimsOfRoles(file: ClusterFile): readonly Claim[] {
   const states = file.checked.roles.flatMap((role) => zkStatesOf(role, file.checked));
-  return states.flatMap((state) => routableAddresses(state.ensemble).map((address) => ({ file, state, address })));
+  return states.flatMap(({ role, setting, path, ensemble }) =>
+    routableAddresses(ensemble).map((address) => ({
+      file,
+      address,
+      path,
+      title: roleTitle(role),
+      span: settingSpan(setting, role),
+      usualPath: usualStatePath(role),
+      assign: (location: string) => zkAssignment(role, setting, location),
+    })),
+  );
+}
+
+function claimsOfClients(file: ClusterFile): readonly Claim[] {
+  return statefulSessions(file.checked).flatMap((session) => {
+    const { client, zk, ensemble, access } = session;
+    // A client with TLS uses other ports than those that the ensemble lists.
+    const used = access.servers.map(({ host, port }) => serverAddress(file.checked, host, port));
+    const addresses = routableAddresses(new Set([...used, ...addressesOf(file.checked, ensemble.name)]));
+    return occupiedPaths(session).flatMap((path) =>
+      addresses.map((address) => ({
+        file,
+        address,
+        path,
+        title: `client ${client.name}`,
+        span: zk.span,
+        client,
+        usualPath: `/${client.name}`,
+        assign: (location: string) => assignment(ownerOf(client), "zk", location),
+      })),
+    );
+  });
+}
+
+function isConflict(own: Claim, other: Claim): boolean {
+  return own.file !== other.file && areIndependent(own.file, other.file) && !isSameClient(own.client, other.client);
+}
+
+/** Two files can declare one client, such as the file that manages its ensemble and one that uses it. */
+function isSameClient(left: Client | undefined, right: Client | undefined): boolean {
+  if (left === undefined || right === undefined || left.product?.name !== right.product?.name) return false;
+  const addresses = new Set(left.addresses.map(({ text }) => text));
+  return (
+    addresses.size > 0 &&
+    right.addresses.length === addresses.size &&
+    right.addresses.every(({ text }) => addresses.has(text))
+  );
 }
 
 /** `cluster-overlap` compares a cluster with its bases. */
@@ -51,10 +115,6 @@ function areAlternatives(left: ClusterFile, right: ClusterFile): boolean {
   return [...hostsOf(left)].some((host) => hostsOf(right).has(host));
 }
 
-function amends({ bases }: ClusterFile, { checked }: ClusterFile): boolean {
-  return bases.some(({ cluster }) => cluster?.name === checked.name);
-}
-
 const allHosts = memoize(({ checked }: ClusterFile) => listHosts(checked.roles));
 
 const schedulerHosts = memoize(({ checked }: ClusterFile) =>
@@ -66,15 +126,14 @@ function listHosts(roles: readonly Role[]): ReadonlySet<string> {
 }
 
 function describe(own: Claim, other: Claim): Shared {
-  const { file, state, address } = own;
-  const { role, path } = state;
+  const { file, address, path, title } = own;
   const otherName = other.file.checked.name;
   const ensemble = ensemblesAt(file.checked, address)[0]?.name;
-  const ownPath = `${usualStatePath(role)}-${file.checked.name}`;
+  const ownPath = `${own.usualPath}-${file.checked.name}`;
   const canSuggest = ensemble !== undefined && ownPath !== path;
-  const example = canSuggest ? advise`, such as ${zkAssignment(role, state.setting, ensemble + ownPath)}` : "";
+  const example = canSuggest ? advise`, such as ${own.assign(ensemble + ownPath)}` : "";
   const words = {
-    message: `the ZooKeeper path of ${roleTitle(role)}, ${address}${path}, is also used by ${roleTitle(other.state.role)} of cluster \`${otherName}\``,
+    message: `the ZooKeeper path of ${title}, ${address}${path}, is also used by ${other.title} of cluster \`${otherName}\``,
     label: `also used by cluster ${otherName}`,
     help: advise`give the cluster that isn't running yet its own path${example}`,
   };
@@ -82,6 +141,6 @@ function describe(own: Claim, other: Claim): Shared {
   return { file, diagnostic: diagnose(stateShared, spanOf(own), words, { related }) };
 }
 
-function spanOf({ file, state: { setting, role } }: Claim): Span {
-  return ownSpan(file, [settingSpan(setting, role)]);
+function spanOf({ file, span }: Claim): Span {
+  return ownSpan(file, [span]);
 }

@@ -48,7 +48,7 @@ export interface RolloutFacts {
   readonly readsStateSince?: readonly { readonly since: Version; readonly oldest: Version }[];
   /** The backups that a service can't start from. `mesosc restore` reports the first entry that applies. */
   readonly unreadableBackups?: NonEmpty<UnreadableBackupFacts>;
-  /** The option with the ZooKeeper path at which the services discover each other to form a quorum. */
+  /** The option with the ZooKeeper path at which the services discover each other to elect a leader. */
   readonly meetAt?: OptionName;
   /** The effect of a restart: `tasks keep running`. */
   readonly meanwhile?: SingleLine;

@@ -111,10 +111,12 @@ function stagesOf(rotation: Rotation, phases: readonly Phase[]): readonly Rotati
 }
 
 /** Whether the address, port, ensemble, path or ID by which its peers find a service changes. */
-function hasMoved({ changes, service, target, movedUrls = [] }: PlannedChange): boolean {
+function hasMoved({ kind, changes, service, target, movedUrls = [] }: PlannedChange): boolean {
   return changes.some((change) => {
     if (change.kind === "id") return true;
     if (change.name === target.rollout.meetAt) return movedUrls.includes(change.name);
+    // Chronos has its path in a separate option.
+    if (target.statePaths.includes(change.name)) return kind === "stateless";
     return change.name === serverKey(service.id) && changesAddress(change);
   });
 }

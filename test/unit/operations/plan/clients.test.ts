@@ -184,7 +184,13 @@ authProvider.1 = org.apache.zookeeper.server.auth.SASLAuthenticationProvider`);
 
   test("another ensemble", () => {
     expect(
-      advice(zk(), zk("", "node y[1..3] at 10.0.1.[1..3]\nensemble other on y*\nclient solr { zk = other/solr }")),
+      advice(
+        zk(),
+        zk(
+          "",
+          "node y[1..3] at 10.0.1.[1..3]\nensemble other on y*\nclient solr { zk = other/solr }  # mesosc: allow state-moved copied",
+        ),
+      ),
     ).toMatchInlineSnapshot(
       `"solr should change after step 1: connect to 10.0.1.1:2181,10.0.1.2:2181,10.0.1.3:2181/solr; its data doesn't move to ensemble other, so copy its znodes first"`,
     );
@@ -248,7 +254,7 @@ describe("HTTP clients", () => {
 });
 
 test("a new path is a change without steps", () => {
-  const plan = planBetween(zk(), zk("", "client solr { zk = main/search }"));
+  const plan = planBetween(zk(), zk("", "client solr { zk = main/search }  # mesosc: allow state-moved copied"));
   expect(countChanges(plan)).toBe(1);
   expect(printPlan(plan, "markdown")).toMatchInlineSnapshot(`
     "### Clients

@@ -56,7 +56,9 @@ read_predecessor = fields.object_of({
 
 read_client_record = fields.object_of({
     "name": fields.required_string,
+    "product": fields.read_string,
     "ensemble": fields.required_string,
+    "aliasOf": fields.read_string,
     "servers": fields.list_of(fields.read_string),
     "path": fields.read_string,
     "tls": fields.read_boolean,

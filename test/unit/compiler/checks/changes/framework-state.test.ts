@@ -80,6 +80,11 @@ describe.each(["marathon", "chronos"])("%s", (daemon) => {
       [external("y", ["10.9.0.3", "10.8.0.1", "10.8.0.2"]), masters("y"), framework()],
     ],
     [
+      "its earlier external servers become an alias",
+      [external("x", first), masters("x"), framework()],
+      [external("x", second), external("old", first, "alias_of = x"), masters("x"), framework()],
+    ],
+    [
       "it stays behind when the masters move",
       [other, ...usual],
       [main, other, masters("other"), framework("z[1..2]", `zk = main/${daemon}`)],
@@ -104,26 +109,35 @@ describe.each(["marathon", "chronos"])("%s", (daemon) => {
     );
   });
 
-  // A snapshot has no names, so it can't tell these from a move to a new ensemble.
   test.each<Edit>([
     ["all servers are replaced", usual, ["ensemble main on z[4..6]", masters(), framework()]],
-    [
-      "all external servers are replaced",
-      [external("x", first), masters("x"), framework()],
-      [external("x", second), masters("x"), framework()],
-    ],
     ["its alias is removed", [main, alias, masters("lb"), framework("z[1..2]", `zk = lb/${daemon}`)], usual],
   ])("keeps its ensemble by name if %s", (_, before, after) => {
     expect(messages(code, cluster(after), { previous: cluster(before) })).toEqual([]);
   });
 
-  test("loses its state if it moves between external ensembles, which a snapshot can't confirm", async () => {
+  test.each(["x", "y"])("may lose its state if all external servers are replaced by those of %s", async (name) => {
     const before = cluster([external("x", first), masters("x"), framework()]);
-    const text = cluster([external("y", second), masters("y"), framework()]);
-    expect(messages(code, text, { previous: before })).toEqual([expect.stringContaining("starts without state")]);
-    expect(await snapshotDiff({ source: { text } }, await snapshot({ source: { text: before } }))).toMatch(
-      /information\[state-moved\]: .* same ensemble as 10.9.0.1:2181, .* wasn't checked/,
-    );
+    const text = cluster([external(name, second), masters(name), framework()]);
+    const message = `all servers of ensemble ${name} are replaced, which can leave the state of the masters and framework ${daemon} behind`;
+    expect(messages(code, text, { previous: before })).toEqual([message]);
+    expect(await snapshotDiff({ source: { text } }, await snapshot({ source: { text: before } }))).toContain(message);
+  });
+
+  test("restarts together, like the masters, once a comment accepts the new external servers", () => {
+    const allowed = `# mesosc: allow state-moved the same ensemble\n${external("x", second)}`;
+    const roles = (ensemble: string): string => cluster([ensemble, masters("x"), framework()]);
+    const plan = planBetween(roles(external("x", first)), roles(allowed));
+    expect(plan.decisions).toEqual([]);
+    expect([...plan.strategies.values()].map(({ splitsGroup }) => splitsGroup)).toEqual([true, true]);
+  });
+
+  test("loses its state if its host is replaced while its path changes", () => {
+    const previous = cluster([main, masters(), framework("z9")]);
+    const replaced = (settings: string): string =>
+      cluster([main, masters(), framework("z9", settings)]).replace("0.0.[1..9]", "0.0.[1..8,19]");
+    expect(messages(code, replaced("zk = main/apps"), { previous })).toHaveLength(1);
+    expect(messages(code, replaced(""), { previous })).toEqual([]);
   });
 
   test("is quiet if it had a server on localhost, as an imported one can", () => {

@@ -41,14 +41,36 @@ test("a change that the agent's version ignores is accepted", () => {
   expect(messages(code, now ?? "", { previous: before ?? "" })).toEqual([]);
 });
 
-test("a host name that mesosc derived from an address is compared too", () => {
-  const named = cluster("", { nodes: 'node a[1..2] at "a[1..2].example.com"' });
-  expectMarked(code, named.replace("agents on a* \n", "agents on a* \n^^^^^^ was 10.0.1.1 on a1\n"), after(""));
-  expect(help(code, named, after(""))).toBe("to keep it running, set `hostname` to the old value of each node");
-  const one = (address: string) => cluster("", { nodes: `node a1 at ${address}` });
-  expect(help(code, one('"a1.example.com"'), { previous: one("10.0.1.1") })).toBe(
-    'to keep it running, set `hostname = "10.0.1.1"`',
+test("a replaced agent is a new host, whatever else changes on it", () => {
+  const nodes = "node a[1..2] at 10.0.1.[1,9]";
+  const settings = '{ on a2 { port = 5052  attributes { rack = r2 }  resources { cpus = 2 }  work_dir = "/srv" } }';
+  for (const agents of ["", settings, "{ on a2 { attributes { rack = r2 } } }"])
+    for (const each of [code, "state-moved"]) expect(messages(each, cluster(agents, { nodes }), after(""))).toEqual([]);
+});
+
+test("agents that swap their addresses are compared with their hosts", () => {
+  const nodes = "node a[1..2] at 10.0.1.[2,1]";
+  const rack = (node: string): string => `{ on ${node} { attributes { rack = r1 } } }`;
+  expect(messages(code, cluster(rack("a2"), { nodes }), after(rack("a1")))).toEqual([]);
+  expect(messages(code, cluster(rack("a1"), { nodes }), after(rack("a1")))).toHaveLength(2);
+});
+
+test("a node without an address is compared by its name", () => {
+  const previous = cluster("", { nodes: "node a[1..2]" });
+  expectMarked(code, cluster("").replace("agents on a* \n", "agents on a* \n^^^^^^ was a1 on a1\n"), { previous });
+  expect(help(code, cluster(""), { previous })).toBe(
+    "to keep it running, set `hostname` to the old value of each node",
   );
+});
+
+test("the host name of an agent that stays is compared, and the help applies only to that agent", () => {
+  const named = '{ on a2 { hostname = "a2.example.com" } }';
+  expect(messages(code, cluster(named), after(""))).toHaveLength(1);
+  expect(help(code, cluster(""), after(named))).toBe(
+    'to keep it running, set `hostname = "a2.example.com"` in the block `on a2`',
+  );
+  const one = (agents: string): string => cluster(agents, { nodes: "node a2 at 10.0.1.2" });
+  expect(help(code, one(""), { previous: one(named) })).toBe('to keep it running, set `hostname = "a2.example.com"`');
 });
 
 test("renaming a node can change its derived host name", () => {

@@ -44,3 +44,10 @@ testMarks(
   },
   { previous: ensemble("zk[1..3]") },
 );
+
+test("a server with a new address has no data", () => {
+  const replaced = ensemble("zk[1..3]").replace("0.0.[1..9]", "0.0.[1,12..19]");
+  expect(messages(code, replaced, { previous: ensemble("zk[1..3]") })).toEqual([
+    "zk2 and zk3 can elect a leader without zk1, and without the data of ensemble main",
+  ]);
+});

@@ -65,3 +65,11 @@ testFixes(
   },
   given({ zk2: 2, zk3: 3 }),
 );
+
+test("a replaced server keeps its ID", () => {
+  const replaced = (block: string): string =>
+    cluster(`main on zk[1..3] ${block}`).replace("0.0.[1..5]", "0.0.[1,9,3..5]");
+  const before = given({ zk1: 1, zk2: 2, zk3: 3 });
+  expect(messages(code, replaced(""), before)).toEqual([]);
+  expect(messages(code, replaced("{ ids = { zk2: 7 } }"), before)).toHaveLength(1);
+});

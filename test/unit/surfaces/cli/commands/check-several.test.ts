@@ -91,3 +91,54 @@ test.each<readonly [string, string, readonly string[]]>([
   const all = await found(files, "b.mesos", "a.mesos");
   expect(all.filter((each) => /shared|allow|overlap/.test(each))).toEqual(expected);
 });
+
+const list = (...hosts: readonly number[]): string =>
+  `{ servers = [${hosts.map((host) => `"10.0.0.${host}:2181"`).join(", ")}] }`;
+const user = (name: string, servers: string, more = ""): string =>
+  `cluster ${name} { os = debian12  firewall = none }\nensemble main ${servers}\n${more}\n`;
+const relevant = (all: readonly string[]): readonly string[] =>
+  all.filter((each) => /shared|allow|overlap|outdated/.test(each));
+
+test.each<readonly [string, string, readonly string[]]>([
+  ["another Kafka", "client kafka at 10.4.0.0/24", ["b.mesos state-shared"]],
+  ["a Kafka without addresses", "client kafka", ["b.mesos state-shared"]],
+  ["another product", "client solr { zk = main/kafka }", ["b.mesos state-shared"]],
+  ["the same Kafka", "client kafka at 10.3.0.0/24", []],
+  ["another path", "client kafka { zk = main/events }", []],
+  ["a client that may only read", "client app { zk = main/kafka }", []],
+])("the path of a Kafka: %s", async (_, client, expected) => {
+  const files = {
+    "a.mesos": cluster("a", "\nclient kafka at 10.3.0.0/24"),
+    "b.mesos": user("b", list(1, 2, 3), client),
+  };
+  expect(relevant(await found(files))).toEqual(expected);
+});
+
+test("two environments of one base can't share the path of a Kafka", async () => {
+  const amended = (name: string): string => environment(name, "amend client kafka { zk = main/other }");
+  const files = {
+    "a.mesos": user("a", list(1, 2, 3), "client kafka"),
+    "b.mesos": amended("b"),
+    "c.mesos": amended("c"),
+  };
+  expect(relevant(await found(files))).toEqual(["c.mesos state-shared"]);
+});
+
+const outdated = ["b.mesos ensemble-outdated"];
+
+test.each<readonly [string, Files, readonly string[]]>([
+  ["the current servers", { "b.mesos": user("b", list(3, 2, 1)) }, []],
+  ["unrelated servers", { "b.mesos": user("b", list(7, 8, 9)) }, []],
+  ["a replaced server", { "b.mesos": user("b", list(1, 2, 9)) }, outdated],
+  ["a missing server", { "b.mesos": user("b", list(1)) }, outdated],
+  ["removed servers", { "b.mesos": user("b", list(1, 2, 3, 4, 5)) }, outdated],
+  [
+    "an alternative that has them",
+    { "b.mesos": user("b", list(1, 2, 9)), "c.mesos": cluster("a", "", "10.0.0.[1,2,9]") },
+    [],
+  ],
+  ["an allow comment", { "b.mesos": user("b", `${list(1)}  # mesosc: allow ensemble-outdated the nearest`) }, []],
+  ["an environment", { "b.mesos": environment("b", `${moved}\nensemble shared ${list(1, 2, 9)}`) }, outdated],
+])("external servers: %s", async (_, files, expected) => {
+  expect(relevant(await found({ "a.mesos": cluster("a"), ...files }))).toEqual(expected);
+});
