@@ -18,7 +18,10 @@ test.skipIf(lacks("git"))("every baseline shows whose password changes", async (
   for (const node of ["z1", "z2", "z3"])
     cpSync(join(folder, "out", node), join(folder, "nodes", node), { recursive: true, verbatimSymlinks: true });
 
-  writeFileSync(join(folder, "c.mesos"), cluster(users("new-secret"), "zk = main/search"));
+  writeFileSync(
+    join(folder, "c.mesos"),
+    cluster(users("new-secret"), "zk = main/search  # mesosc: allow state-moved copied\n"),
+  );
   expect(await changes(folder)).toEqual(["solr must credentials", "solr should path"]);
   expect(await changes(folder, "--since", "HEAD")).toEqual(["solr must credentials", "solr should path"]);
   expect(await changes(folder, "--from", "nodes")).toEqual([

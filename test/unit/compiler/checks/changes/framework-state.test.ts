@@ -58,7 +58,7 @@ describe.each(["marathon", "chronos"])("%s", (daemon) => {
       expect.stringMatching(/^framework \w+ starts without state on z\d and z\d: the state is still in \//),
     ]);
     const saved = await snapshot({ source: { text: cluster(before) } });
-    expect(await snapshotDiff({ source: { text: cluster(after) } }, saved)).toContain(`warning[${code}]`);
+    expect(await snapshotDiff({ source: { text: cluster(after) } }, saved)).toContain(`error[${code}]`);
   });
 
   const alias = external("lb", ["zk.example.com"], "alias_of = main");
