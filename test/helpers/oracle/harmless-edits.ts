@@ -57,7 +57,7 @@ export const harmlessEdits: Readonly<Record<string, HarmlessEdit>> = {
       replaceEverywhere(cluster, name, "consul");
     },
   },
-  "replace the servers of an external ensemble": {
+  "replace some servers of an external ensemble": {
     kinds: statefulFrameworks,
     prepare(cluster, role) {
       cluster.externals.push({
@@ -69,7 +69,8 @@ export const harmlessEdits: Readonly<Record<string, HarmlessEdit>> = {
     },
     make({ externals }, _role, random) {
       const external = externals.find(({ tag }) => tag === "rented");
-      const kept = random.pick([0, 2]);
+      // Without a server in common, the new ones may be a different ensemble.
+      const kept = random.pick([1, 2]);
       if (external !== undefined)
         external.servers = external.servers.map((server, index) =>
           index < kept ? server : `10.7.1.${index + 1}:2181`,

@@ -78,12 +78,14 @@ export function strategyFor(
   // A rotation has no phases if the old certificates are unusable, such as expired ones. All services then restart together.
   const swapsCa = rotation?.phases.length === 0;
   const areSeveral = changes.length > 1;
+  // A framework needs no quorum, so an old and a new instance that can't find each other would both lead.
+  const movesFramework = changes.some((change) => change.target.role === "framework" && hasMoved(change));
   const strategy: Strategy = {
     phases,
     final: finalSettings(changes, rules),
     // This depends on the rules and not on `phases`, which is empty if an interrupted rollout has already completed them.
     comesLast: rules.some(waitsForOthers),
-    pauses: areSeveral && rules.some(({ stops }) => stops),
+    pauses: areSeveral && (movesFramework || rules.some(({ stops }) => stops)),
     splitsGroup: swapsCa || rules.some(({ apart }) => apart) || (areSeveral && changes.some(hasMoved)),
     sufficientVoters: sufficientVoters(changes, voters),
     rotation: rotation === undefined || swapsCa ? undefined : stagesOf(rotation, phases),

@@ -124,12 +124,16 @@ describe.each(["marathon", "chronos"])("%s", (daemon) => {
     expect(await snapshotDiff({ source: { text } }, await snapshot({ source: { text: before } }))).toContain(message);
   });
 
-  test("restarts together, like the masters, once a comment accepts the new external servers", () => {
+  test("stops before it restarts, and the masters restart together, once a comment accepts the new external servers", () => {
     const allowed = `# mesosc: allow state-moved the same ensemble\n${external("x", second)}`;
     const roles = (ensemble: string): string => cluster([ensemble, masters("x"), framework()]);
     const plan = planBetween(roles(external("x", first)), roles(allowed));
     expect(plan.decisions).toEqual([]);
-    expect([...plan.strategies.values()].map(({ splitsGroup }) => splitsGroup)).toEqual([true, true]);
+    expect(plan.strategies.get("masters mesos-master")?.splitsGroup).toBe(true);
+    expect(plan.steps.filter(({ service }) => service === daemon).map(({ action }) => action)).toEqual([
+      "pause",
+      "restart",
+    ]);
   });
 
   test("loses its state if its host is replaced while its path changes", () => {
