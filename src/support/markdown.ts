@@ -1,25 +1,51 @@
-// Escapes strings for Markdown, so that they can't contain markup, links or mentions.
+// Escapes strings for Markdown, so that they can't contain markup, links or mentions. Every string that can come from a user's file
+// goes through one of these functions, in plans and in the editor.
 
 /** Formats a string as inline code, in which GitHub and GitLab neither notify `@all` nor link URLs. */
 export function codeSpan(text: string): string {
-  const line = text.replaceAll(/\s+/g, " ");
-  const longest = Math.max(0, ...(line.match(/`+/g) ?? []).map((run) => run.length));
-  const fence = "`".repeat(longest + 1);
+  // GitHub recognizes no delimiter of more than 80 backticks, so long runs are split.
+  const line = text.replaceAll(/\s+/g, " ").replaceAll(/`{40}(?=`)/g, "$& ");
+  if (line === "") return "` `";
+  const fence = "`".repeat(longestBackticks(line) + 1);
   const blank = /^[` ]|[` ]$/.test(line) ? " " : "";
   return `${fence}${blank}${line}${blank}${fence}`;
 }
 
-/** Inline code for a table cell, where a backslash before a `|` would end the cell. */
-export function codeCell(text: string): string {
-  return codeSpan(text.replaceAll("\\|", "\\ |")).replaceAll("|", "\\|");
+export function codeBlock(text: string, language = ""): string {
+  const fence = "`".repeat(Math.max(3, longestBackticks(text) + 1));
+  return `${fence}${language}\n${text}\n${fence}`;
 }
 
-/** Formats a message as prose. Text in backticks becomes inline code, and so does any word that could be markup. */
+function longestBackticks(text: string): number {
+  return (text.match(/`+/g) ?? []).reduce((longest, run) => Math.max(longest, run.length), 0);
+}
+
+/** Escapes one line of Markdown for a table cell. A backslash before a `|` would end the cell, even in inline code. */
+export function tableCell(markdown: string): string {
+  return markdown.replaceAll("\\|", "\\ |").replaceAll("|", "\\|");
+}
+
+const inlineCode = /(?<!`)(`{1,3})(?!`)(.+?)(?<!`)\1(?!`)/g;
+/** Inline code can contain spaces. It starts a word, or follows punctuation, as in (`a b`). */
+const word = new RegExp(String.raw`(?:(?<![\p{L}\d])${inlineCode.source}|[^ ])+`, "gu");
+/** `GH-1` links to an issue, and a line of hyphens makes a heading. */
+const plainWord = /^(?!gh-\d|--)(?:[\p{L}\d'"%→…×–-]*|[\d.,]+|e\.g|i\.e)$/iu;
+
+/**
+ * Formats a message as one line of prose. Text in backticks remains inline code, and any word that could be markup becomes
+ * inline code: ``set `a` to /x_y_ (not @all)`` becomes ``set `a` to `/x_y_` (not `@all`)``.
+ */
 export function prose(text: string): string {
-  return text.replaceAll(/\s+/g, " ").replaceAll(/`([^`]+)`|[^ `]+|`/g, (word, code: string | undefined) => {
-    if (code !== undefined) return codeSpan(code);
-    if (word === "`") return "'";
-    const bare = word.replace(/[.,:;]$/, "");
-    return /^(?:[\p{L}\d'-]*|[\d.]+)$/u.test(bare) ? word : codeSpan(bare) + word.slice(bare.length);
+  return text.replaceAll(/\s+/g, " ").replaceAll(word, (whole) => {
+    const [, before = "", bare = "", after = ""] = /^(\(?)(.*?)(\)?[.,:;!?]?)$/.exec(whole) ?? [];
+    // The parentheses of `secret(x)` belong to the word.
+    const keepsBracket = after.startsWith(")") && bare.replaceAll(inlineCode, "").includes("(");
+    if (keepsBracket) return before + codeSpan(`${bare})`) + after.slice(1);
+    return plainWord.test(bare) || isCode(bare) ? whole : before + codeSpan(bare) + after;
   });
+}
+
+/** Also accepts `` `a`/`b` `` and `` `a`'s ``. */
+function isCode(bare: string): boolean {
+  return bare.startsWith("`") && /^(?:[/,=]*|'s)$/.test(bare.replaceAll(inlineCode, ""));
 }

@@ -10,6 +10,7 @@ import { hidden } from "./node-files.ts";
 import type { Session } from "./session.ts";
 import { parseVirtualUri } from "./virtual-documents.ts";
 import { maskPasswords } from "../../support/plain-passwords.ts";
+import { codeBlock, codeSpan, prose } from "../../support/markdown.ts";
 
 export interface GeneratedLine {
   readonly text: string;
@@ -67,9 +68,9 @@ export function originCard({ origins, ofFile }: GeneratedLine): string {
 function originText(origin: Origin): string {
   const written = sourceSpansOf(origin).map((span) => {
     const text = maskPasswords(textOfLine(span.source, position(span.source, span.start).line).trim());
-    return `\`${formatPosition(span)}\`\n\n\`\`\`mesos\n${text}\n\`\`\``;
+    return `${codeSpan(formatPosition(span))}\n\n${codeBlock(text, "mesos")}`;
   });
-  return [...(origin.kind === "written" ? [] : [summarizeOrigin(origin)]), ...written].join("\n\n");
+  return [...(origin.kind === "written" ? [] : [prose(summarizeOrigin(origin))]), ...written].join("\n\n");
 }
 
 /** VS Code truncates hints that are longer than 43 characters. */

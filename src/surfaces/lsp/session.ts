@@ -87,11 +87,16 @@ export function isInherited({ analysis, source }: Pick<AnalyzedFile, "analysis" 
   return analysis.inheritance?.sources.has(source) === true;
 }
 
+/** A code block, inline code, a rule, or the delimiter of bold text. */
+const markup = /^(`{3,})\w*\n([^]*?)\n\1$|(?<!`)(`+)(?!`)(.+?)(?<!`)\3(?!`)|^---$|\*\*/gm;
+
 function plainText(markdown: string): string {
   return markdown
+    .replace(
+      markup,
+      (_all, _fence, block?: string, _ticks?: string, code?: string) => block ?? code?.replace(/^ (.+) $/, "$1") ?? "",
+    )
     .replace(/^\|.*\|$(?:\n\|.*\|$)*/gm, aligned)
-    .replace(/^---$/gm, "")
-    .replace(/^```\w*\n?|\n?^```$|\*\*|`/gm, "")
     .replace(/\n{3,}/g, "\n\n")
     .trim();
 }

@@ -13,7 +13,7 @@
 // ../steps/step-text.ts words each step. For JSON, plan-json.ts converts the plan instead.
 import { describe } from "../../../compiler/diagnostics/describe.ts";
 import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
-import { codeCell, codeSpan, prose } from "../../../support/markdown.ts";
+import { codeSpan, prose, tableCell } from "../../../support/markdown.ts";
 import { pluralize } from "../../../compiler/diagnostics/wording.ts";
 import { wrapRow, paragraphs } from "../../../support/wrap.ts";
 import { groupBy } from "../../../support/group-by.ts";
@@ -128,8 +128,8 @@ export function textTable(rows: readonly Row[]): Lines {
 }
 
 function printMarkdown(plan: Plan): string {
-  const steps = plan.steps.map((step, index) => `${String(index + 1)}. ${stepText(step, asCode)}`);
-  const outside = plan.outside.map((each) => `- ${codeSpan(each.service)}: ${manualActionText(each)}`);
+  const steps = plan.steps.map((step, index) => `${String(index + 1)}. ${prose(stepText(step, asCode))}`);
+  const outside = plan.outside.map((each) => `- ${codeSpan(each.service)}: ${prose(manualActionText(each))}`);
   return paragraphs([
     ...markdownDecisions(plan),
     section(["### Changes", ""], markdownTable(rowsOf(plan))),
@@ -160,13 +160,13 @@ function markdownDecision(decision: Diagnostic): Lines {
 function markdownTable(rows: readonly Row[]): Lines {
   if (rows.length === 0) return [];
   const cells = rows.map(({ nodes, service, lines, effect }) => [
-    codeCell(nodes),
-    codeCell(service),
-    lines.map(codeCell).join("<br>"),
-    effect,
+    codeSpan(nodes),
+    codeSpan(service),
+    lines.map(codeSpan).join("<br>"),
+    prose(effect),
   ]);
   const all = [["nodes", "service", "change", "effect"], ["---", "---", "---", "---"], ...cells];
-  return all.map((row) => `| ${row.join(" | ")} |`);
+  return all.map((row) => `| ${row.map(tableCell).join(" | ")} |`);
 }
 
 /** Empty if there is no content. */

@@ -17,6 +17,7 @@ import type { Span } from "../../../compiler/text/source.ts";
 import { roleTitle } from "../../../compiler/model/role-title.ts";
 import { maskPasswords } from "../../../support/plain-passwords.ts";
 import { backupGroups } from "../../explain/backup-groups.ts";
+import { codeSpan, prose, tableCell } from "../../../support/markdown.ts";
 
 /** Markdown, and the span that it describes. */
 export interface HoverText {
@@ -52,10 +53,10 @@ export function roleCard(role: Role): string {
 
 /** Includes the ensemble, path and roles that the declaration implies. */
 export function clientCard({ name, product, version, addresses, zk, uses }: Client): string {
-  const title = [product?.title, version?.value].filter((part) => part !== undefined).join(" ");
+  const title = [product?.title, version && prose(version.value)].filter((part) => part !== undefined).join(" ");
   const used = uses.map(({ role, access }) => inlineCode(access === "api" ? role.name : `${role.name}/${access}`));
   const lines = [
-    ...(addresses.length === 0 ? [] : [`- at ${formatList(addresses.map(({ text }) => text))}`]),
+    ...(addresses.length === 0 ? [] : [`- at ${formatList(addresses.map(({ text }) => prose(text)))}`]),
     ...(zk === undefined ? [] : [`- path ${inlineCode(zk.path || "/")} in ensemble ${zk.ensemble}`]),
     ...(used.length === 0 ? [] : [`- uses ${formatList(used)}`]),
   ];
@@ -67,21 +68,22 @@ export function nodesCard(title: string, nodes: readonly Node[], cluster: Cluste
   const [only] = nodes;
   if (only !== undefined && nodes.length === 1) return nodeCard(only, cluster);
   const rows = nodes.map((node) => [node.name, node.address?.text ?? "–", rolesOf(node, cluster)]);
-  return [`**\`${title}\`** · ${pluralize(nodes.length, "node")}`, table(["node", "address", "roles"], rows)].join(
-    "\n\n",
-  );
+  return [
+    `**${codeSpan(title)}** · ${pluralize(nodes.length, "node")}`,
+    table(["node", "address", "roles"], rows),
+  ].join("\n\n");
 }
 
 function nodeCard(node: Node, cluster: Cluster): string {
-  const address = node.address === undefined ? "" : ` · ${node.address.text}`;
+  const address = node.address === undefined ? "" : ` · ${prose(node.address.text)}`;
   const rows = membersOn(cluster, node).map((member) => [
     roleTitle(member.role),
     `${member.role.target.title} ${member.release}`,
     portsText(member),
   ]);
-  const own = [...node.settings.values()].map(({ key, text }) => `\`${key}\` ${text}`).join(", ");
+  const own = [...node.settings.values()].map(({ key, text }) => `${codeSpan(key)} ${prose(text)}`).join(", ");
   return [
-    `**\`${node.name}\`**${address} · ${node.platform.title}`,
+    `**${codeSpan(node.name)}**${address} · ${node.platform.title}`,
     ...(own === "" ? [] : [own]),
     rows.length === 0 ? "no roles" : table(["role", "daemon", "ports"], rows),
   ].join("\n\n");
@@ -98,7 +100,7 @@ const maxCharacters = 120;
 export function inlineCode(text: string, name?: string): string {
   const [line = "", ...more] = maskPasswords(text, name).trimEnd().split(/\r?\n/);
   const shown = line.length > maxCharacters ? `${line.slice(0, maxCharacters)}…` : line;
-  const quoted = shown.includes("`") ? `\`\` ${shown} \`\`` : `\`${shown}\``;
+  const quoted = codeSpan(shown);
   return more.length === 0 ? quoted : `${quoted} and ${pluralize(more.length, "more line")}`;
 }
 
@@ -108,7 +110,7 @@ function derived(member: Member | undefined): readonly string[] {
   const lines = settingsOf(member).flatMap((setting) => {
     const { origin, option } = setting;
     if (origin.kind !== "derived" || origin.from.some((each) => each === span || each === address?.span)) return [];
-    return [`- \`${option.name}\` ${shownText(setting)} – ${origin.how}`];
+    return [`- ${codeSpan(option.name)} ${shownText(setting)} – ${prose(origin.how)}`];
   });
   return lines.length === 0 ? [] : [lines.join("\n")];
 }
@@ -118,7 +120,7 @@ function zkOf(role: Role): readonly string[] {
   if (role.kind !== "ensemble") return [];
   const voters = role.servers.filter(({ observer }) => !observer);
   const hosts = voters.map(({ clientHost: host, clientPort: port }) => addressOf({ host, port }));
-  return hosts.length === 0 ? [] : [`- clients connect to \`zk://${hosts.join(",")}\``];
+  return hosts.length === 0 ? [] : [`- clients connect to ${codeSpan(`zk://${hosts.join(",")}`)}`];
 }
 
 /** The effective backup settings, with the servers that have them unless all do. Empty if there are none. */
@@ -156,8 +158,8 @@ function rolesOf(node: Node, cluster: Cluster): string {
 }
 
 function table(head: readonly string[], rows: readonly (readonly string[])[]): string {
-  const line = (cells: readonly string[]) => `| ${cells.map((cell) => cell.replaceAll("|", "\\|")).join(" | ")} |`;
-  const shown = rows.slice(0, maxRows).map(line);
+  const line = (cells: readonly string[]) => `| ${cells.map(tableCell).join(" | ")} |`;
+  const shown = rows.slice(0, maxRows).map((row) => line(row.map(prose)));
   const rest = rows.length - shown.length;
   const more = rest > 0 ? `\n\n… and ${rest} more` : "";
   return [line(head), line(head.map(() => "---")), ...shown].join("\n") + more;

@@ -3,6 +3,7 @@ import { codes } from "../../explain/codes.generated.ts";
 import { exampleText, examplesOf } from "../../../compiler/diagnostics/examples.ts";
 import type { Code } from "../../../compiler/diagnostics/code.ts";
 import { allowingAdvice } from "../../explain/allowing-advice.ts";
+import { codeBlock } from "../../../support/markdown.ts";
 
 export function codeSummary({ code, severity, title, why }: Pick<Code, "code" | "severity" | "title" | "why">): string {
   return `**\`${code}\`** · ${severity}: ${title}\n\n${why.split(/\n{2,}/)[0] ?? ""}`;
@@ -30,5 +31,5 @@ export function codePage(name: string): string {
 }
 
 function fenced(text: string): string {
-  return `\`\`\`mesos\n${text}\n\`\`\``;
+  return codeBlock(text, "mesos");
 }

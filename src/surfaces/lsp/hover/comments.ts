@@ -3,6 +3,7 @@ import type { Analysis } from "../../../compiler/analysis.ts";
 import type { CommentSyntax, DeclarationSyntax } from "../../../compiler/syntax/syntax.ts";
 import { maskPasswords } from "../../../support/plain-passwords.ts";
 import { historyOf } from "../amended-items.ts";
+import { prose } from "../../../support/markdown.ts";
 
 /** The comments on the lines directly above a declaration, and the one after it on the same line. */
 export function commentsAround(
@@ -24,7 +25,7 @@ export function commentsAround(
   return found;
 }
 
-/** The text of those comments, without `allow` comments. An amendment without a comment has that of its original. */
+/** The text of those comments as Markdown, without `allow` comments. An amendment without a comment has that of its original. */
 export function commentOn(declaration: DeclarationSyntax, analysis: Analysis): string | undefined {
   const texts = historyOf(analysis, declaration).map((each) =>
     commentsAround(each, analysis)
@@ -33,5 +34,5 @@ export function commentOn(declaration: DeclarationSyntax, analysis: Analysis): s
       .join("\n"),
   );
   const text = texts.findLast((each) => each !== "");
-  return text && maskPasswords(text);
+  return text && maskPasswords(text).split("\n").map(prose).join("\n");
 }

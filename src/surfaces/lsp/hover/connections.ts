@@ -8,6 +8,7 @@ import { ifKnown } from "../../../support/secret.ts";
 import { clientOf, scopeAt, type BlockContext } from "../block-context.ts";
 import { evaluate } from "../evaluate.ts";
 import type { FilePosition } from "../session.ts";
+import { codeBlock, codeSpan } from "../../../support/markdown.ts";
 
 /** The connection string that a value such as `main/kafka` stands for. */
 export function connectionText(position: FilePosition, context: BlockContext): string | undefined {
@@ -26,7 +27,7 @@ export function connectionText(position: FilePosition, context: BlockContext): s
     client === undefined ? ensembleAccess(ensemble, cluster, { tls: false }) : clientAccess(client, cluster),
   );
   if (!isComplete(access)) return undefined;
-  return `connection string: \`${connectString(access, written.slice(ensemble.name.length).replace(/\/$/, ""))}\``;
+  return `connection string: ${codeSpan(connectString(access, written.slice(ensemble.name.length).replace(/\/$/, "")))}`;
 }
 
 /** The output of `mesosc client-config` as a code block. */
@@ -34,7 +35,7 @@ export function clientSettingsText(client: Client, cluster: Cluster): string | u
   if (client.hasError === true) return undefined;
   return ifKnown(() => {
     const access = clientAccess(client, cluster);
-    return isComplete(access) ? `\`\`\`\n${declaredSettings(client, access).trimEnd()}\n\`\`\`` : undefined;
+    return isComplete(access) ? codeBlock(declaredSettings(client, access).trimEnd()) : undefined;
   });
 }
 

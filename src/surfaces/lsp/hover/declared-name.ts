@@ -26,6 +26,7 @@ import type { NameUse } from "../more-references.ts";
 import { declaredNodes, namesIn, referencesAt, selectedNodes, termMatcher } from "../name-at.ts";
 import type { FilePosition } from "../session.ts";
 import { maskPasswords } from "../../../support/plain-passwords.ts";
+import { codeBlock, codeSpan, prose } from "../../../support/markdown.ts";
 
 const maxListed = 10;
 const surroundingQuotes = /^"|"$/g;
@@ -65,7 +66,7 @@ function hoverPattern(pattern: string, span: Span, nouns: "names" | "addresses")
   const names = namesIn(pattern);
   if (names.length < 2) return undefined;
   const shown = names.length > maxListed ? [...names.slice(0, maxListed - 1), "…", names.at(-1)] : names;
-  return { text: `**\`${pattern}\`** · ${names.length} ${nouns}\n\n${shown.join(", ")}`, span };
+  return { text: `**${codeSpan(pattern)}** · ${names.length} ${nouns}\n\n${prose(shown.join(", "))}`, span };
 }
 
 /** Describes the declaration that the name at the cursor belongs to, or refers to. */
@@ -116,12 +117,12 @@ const referenceOrJsonCall = /\$|\bjson\s*\(/;
 function describeLet(position: FilePosition, declaration: LetSyntax): string {
   const { analysis } = position;
   const { name, value, span } = declaration;
-  const parts = [`\`\`\`mesos\n${maskPasswords(spanText(span))}\n\`\`\``, commentOn(declaration, analysis)];
+  const parts = [codeBlock(maskPasswords(spanText(span)), "mesos"), commentOn(declaration, analysis)];
   const showValue = (written: Span): string => inlineCode(spanText(written), name?.text);
 
   const original = changedBy(analysis, declaration).at(-1);
   if (original?.kind === "let" && original.value !== undefined)
-    parts.push(`Overrides ${showValue(original.value.span)} from \`${formatPosition(original.value.span)}\`.`);
+    parts.push(`Overrides ${showValue(original.value.span)} from ${codeSpan(formatPosition(original.value.span))}.`);
 
   const editorValue = name && analysis.definitions.get(name.text);
   if (editorValue !== undefined)
@@ -148,7 +149,7 @@ function hoverInterpolation({ analysis }: FilePosition, context: BlockContext): 
   const { cluster } = analysis;
   if (context.leaf.kind !== "interpolation" || cluster === undefined) return undefined;
   const { path, span } = context.leaf;
-  if (path === "cluster.name") return { text: `cluster name: \`${cluster.name}\``, span };
+  if (path === "cluster.name") return { text: `cluster name: ${codeSpan(cluster.name)}`, span };
   if (!path.startsWith("node.")) return undefined;
 
   const key = path.slice("node.".length);
@@ -158,7 +159,7 @@ function hoverInterpolation({ analysis }: FilePosition, context: BlockContext): 
     return value === undefined ? [] : [`- ${node.name}: ${inlineCode(value)}`];
   });
   if (nodes.length > maxListed) lines.push(`- … and ${nodes.length - maxListed} more nodes`);
-  return { text: `**\`\${${path}}\`** on ${title}\n\n${lines.join("\n")}`, span };
+  return { text: `**${codeSpan(`\${${path}}`)}** on ${title}\n\n${lines.join("\n")}`, span };
 }
 
 /** Finds the nodes that the innermost block around the cursor applies to. */
@@ -169,14 +170,14 @@ function findBlockNodes(
 ): { readonly title: string; readonly nodes: readonly Node[] } {
   if (narrowing?.selector !== undefined) {
     const nodes = selectedNodes(analysis, narrowing.selector);
-    if (nodes.length > 0) return { title: `the nodes of ${spanText(narrowing.selector.span)}`, nodes };
+    if (nodes.length > 0) return { title: `the nodes of ${prose(spanText(narrowing.selector.span))}`, nodes };
   }
   const role = roleOf(analysis, declaration);
   if (role !== undefined)
     return { title: `the nodes of ${roleTitle(role)}`, nodes: role.members.map(({ node }) => node) };
   if (declaration.kind === "node" && declaration.pattern !== undefined) {
     const { text, span } = declaration.pattern;
-    return { title: `the nodes of ${text}`, nodes: declaredNodes(cluster, span) };
+    return { title: `the nodes of ${prose(text)}`, nodes: declaredNodes(cluster, span) };
   }
   return { title: "each node", nodes: cluster.nodes };
 }

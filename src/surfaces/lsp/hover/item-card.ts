@@ -3,6 +3,7 @@ import { splitDatum } from "../../../compiler/catalog/datum.ts";
 import { summaryOfValue, type Option } from "../../../compiler/catalog/option.ts";
 import { spanText, type Span } from "../../../compiler/text/source.ts";
 import type { HoverText } from "./cluster-cards.ts";
+import { codeSpan } from "../../../support/markdown.ts";
 
 /** `written` is a word, or the text between quotes. Undefined if the data doesn't describe the item at `offset`. */
 export function hoverItem(option: Option, written: Span, offset: number): HoverText | undefined {
@@ -12,5 +13,5 @@ export function hoverItem(option: Option, written: Span, offset: number): HoverT
   const item = items.find(({ span }) => offset <= span.end) ?? items.at(-1);
   const summary = item && summaryOfValue(option.facts, item.text);
   if (item === undefined || summary === undefined) return undefined;
-  return { text: `**\`${item.text}\`** · ${summary}`, span: item.span };
+  return { text: `**${codeSpan(item.text)}** · ${summary}`, span: item.span };
 }

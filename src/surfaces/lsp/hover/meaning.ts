@@ -24,6 +24,7 @@ import { formatDatum } from "./evaluated.ts";
 import type { FilePosition } from "../session.ts";
 import { declarationsOf } from "../suggest/declared-names.ts";
 import { inlineCode, shownText } from "./cluster-cards.ts";
+import { codeSpan } from "../../../support/markdown.ts";
 
 /**
  * The model's setting for the one at the cursor, on the first member that gets its value from this line, or else on the first
@@ -66,14 +67,14 @@ export function meaningOf(position: FilePosition, context: BlockContext): string
   if (replaced !== undefined) {
     const value = inheritedText(position, replaced, context.section);
     lines.push(
-      `overrides ${value === undefined ? "the value" : inlineCode(value)} from \`${formatPosition(replaced.span)}\``,
+      `overrides ${value === undefined ? "the value" : inlineCode(value)} from ${codeSpan(formatPosition(replaced.span))}`,
     );
   }
   for (const same of groupBy(found?.overrides ?? [], ({ setting }) => setting.keySpan).values()) {
     const [{ setting }] = same;
     if (setting.keySpan === undefined) continue;
     const nodes = formatList(same.map(({ member }) => member.node.name));
-    lines.push(`overridden on ${nodes} by ${shownText(setting)} from \`${formatPosition(setting.keySpan)}\``);
+    lines.push(`overridden on ${nodes} by ${shownText(setting)} from ${codeSpan(formatPosition(setting.keySpan))}`);
   }
   return lines.map((line) => `- ${line}`).join("\n");
 }
@@ -97,12 +98,12 @@ function* amountOf(setting: Setting, member: Member): Iterable<string> {
   if (secret !== undefined) return;
   const special = text === "0" ? option.zero : text === "-1" ? option.minusOne : undefined;
   const amount = quantityOf(setting, member);
-  if (special !== undefined) yield `\`${text}\` ${special}`;
+  if (special !== undefined) yield `${codeSpan(text)} ${special}`;
   else if (amount !== undefined) yield equation(amount);
   for (const { name, period } of optionsWith(member.role.target, "period")) {
     const other = period === option.name ? optionOf(member, name) : undefined;
     const multiple = other && productOf(other, member);
-    if (multiple !== undefined) yield `\`${name}\` ${equation(multiple)}`;
+    if (multiple !== undefined) yield `${codeSpan(name)} ${equation(multiple)}`;
   }
 }
 
@@ -135,7 +136,7 @@ function productOf({ name, type, unit, facts, version }: Option, member: Member)
   const count = isCount ? Number(effectiveText(member, name)) : byDefault;
   const period = durationOf(member, facts.period);
   if (count === undefined || !(count > 0) || period === undefined) return undefined;
-  return { text: formatTime(count * period), factors: `${count} × \`${facts.period}\` of ${formatTime(period)}` };
+  return { text: formatTime(count * period), factors: `${count} × ${codeSpan(facts.period)} of ${formatTime(period)}` };
 }
 
 /** The setting that would apply without this one: in an amended declaration, an outer block, a node or the cluster. */

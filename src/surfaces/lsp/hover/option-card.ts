@@ -4,6 +4,7 @@ import { inVersionRange, type Version } from "../../../compiler/catalog/version.
 import { expectedOf } from "../../../compiler/catalog/types.ts";
 import { optionDetails } from "../../explain/option-details.ts";
 import type { DaemonTarget } from "../../../compiler/targets/target.ts";
+import { codeSpan } from "../../../support/markdown.ts";
 
 const maxInBrief = 4;
 
@@ -28,10 +29,10 @@ export function settingCard(
   } = {},
 ): string {
   const { words = [], takes = expectedOf(option), where = "mesosc" } = about;
-  const known = (words.length > 0 ? words : (option.values ?? [])).map((word) => `\`${word}\``);
+  const known = (words.length > 0 ? words : (option.values ?? [])).map((word) => `${codeSpan(word)}`);
   const lines = [
     `- takes ${known.length > 0 ? `one of ${known.join(", ")}` : takes}`,
-    ...(option.default === undefined ? [] : [`- default \`${option.default}\``]),
+    ...(option.default === undefined ? [] : [`- default ${codeSpan(String(option.default))}`]),
   ];
   const { summary, notes = [] } = option.facts;
   const texts = notes.filter((note) => inVersionRange(note, option.version)).map(({ text }) => text);
@@ -58,5 +59,7 @@ function card(
   lines: string,
   notes: readonly string[],
 ): string {
-  return [`**\`${name}\`** · ${where}`, ...(summary === undefined ? [] : [summary]), lines, ...notes].join("\n\n");
+  return [`**${codeSpan(name)}** · ${where}`, ...(summary === undefined ? [] : [summary]), lines, ...notes].join(
+    "\n\n",
+  );
 }

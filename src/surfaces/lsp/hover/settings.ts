@@ -19,12 +19,13 @@ import { suggestLanguageValues } from "../suggest/language-values.ts";
 import { sectionDocs } from "../../explain/language-docs.ts";
 import { findCursorOption } from "../suggest/cursor-option.ts";
 import { hoverItem } from "./item-card.ts";
+import { codeSpan } from "../../../support/markdown.ts";
 
 export function hoverKey(position: FilePosition, context: BlockContext): HoverText | undefined {
   const { section, setting, leaf } = context;
   if (leaf === section?.key) {
     const area = areaOf(section);
-    return area === undefined ? undefined : { text: `**\`${area}\`**\n\n${sectionDocs[area]}`, span: leaf.span };
+    return area === undefined ? undefined : { text: `**${codeSpan(area)}**\n\n${sectionDocs[area]}`, span: leaf.span };
   }
   if (leaf !== setting?.key) return undefined;
   const text = keyCard(position, setting.key.text, context);
@@ -46,7 +47,7 @@ export function hoverRemoval(position: FilePosition, context: BlockContext): Hov
   if (dropped === undefined) return undefined;
   const { text, span } = removal.key;
   const card = keyCard(position, text, context);
-  const effect = `Removes \`${text}\` of \`${formatPosition(dropped.span)}\` from this cluster.`;
+  const effect = `Removes ${codeSpan(text)} of ${codeSpan(formatPosition(dropped.span))} from this cluster.`;
   return { text: card === undefined ? effect : `${effect}\n\n---\n\n${card}`, span };
 }
 
@@ -58,9 +59,10 @@ function keyCard(position: FilePosition, key: string, context: BlockContext): st
   if (area === "resources") return resourceCard(key);
   // These sections take any key.
   if (area === "users" || area === "peer_users" || area === "attributes")
-    return `**\`${key}\`** · in \`${area}\`\n\n${sectionDocs[area]}`;
+    return `**${codeSpan(key)}** · in ${codeSpan(area)}\n\n${sectionDocs[area]}`;
   if (section !== undefined) return undefined;
-  if (declaration.kind === "node") return `**\`${key}\`** · label\n\nAvailable in strings as \`\${node.${key}}\`.`;
+  if (declaration.kind === "node")
+    return `**${codeSpan(key)}** · label\n\nAvailable in strings as ${codeSpan(`\${node.${key}}`)}.`;
   const { target, version } = daemonOf(position.analysis, declaration, narrowing) ?? {};
   if (target === undefined || version === undefined) return undefined;
   const facts = findOption(target, version, key)?.facts ?? target.options.get(key);
@@ -92,7 +94,7 @@ export function hoverField({ analysis, offset }: FilePosition, context: BlockCon
   const item = offset > entry.key.span.end ? itemAt(option, leaf, offset) : undefined;
   const text = [
     ...(item === undefined ? [] : [item.text, "---"]),
-    `**\`${name}\`** · field of \`${owner}\` in ${target.title} ${version}`,
+    `**${codeSpan(name)}** · field of ${codeSpan(owner)} in ${target.title} ${version}`,
     [
       `- takes ${field.brief}`,
       ...(field.facts.required === true ? ["- required"] : []),
@@ -137,14 +139,14 @@ function valueCard(position: FilePosition, context: BlockContext): HoverText | u
     leaf.kind === "word"
       ? suggestLanguageValues(setting.key.text, position, declaration).find(({ label }) => label === leaf.text)
       : undefined;
-  if (word?.detail !== undefined) return { text: `**\`${word.label}\`** · ${word.detail}`, span: leaf.span };
+  if (word?.detail !== undefined) return { text: `**${codeSpan(word.label)}** · ${word.detail}`, span: leaf.span };
   const member = settingAt(position, context)?.member ?? daemon?.member;
   if (member === undefined) return undefined;
   const { value, key } = setting;
   const settings = [...member.settings.values()].filter(({ valueSpan }) => valueSpan === value.span);
   const lines = settings
     .filter((one) => one.option.name !== key.text || one.text !== spanText(value.span).replace(/^"|"$/g, ""))
-    .map((one) => `- \`${one.option.name}\` ${shownText(one)}`);
+    .map((one) => `- ${codeSpan(one.option.name)} ${shownText(one)}`);
   if (lines.length === 0) return undefined;
   const { node, role, release } = member;
   return { text: `${role.target.title} ${release} on ${node.name} receives\n\n${lines.join("\n")}`, span: value.span };

@@ -5,13 +5,14 @@ import type { Platform } from "../../../compiler/targets/facts/platform-facts.ts
 import type { DaemonTarget } from "../../../compiler/targets/target.ts";
 import type { Analysis } from "../../../compiler/analysis.ts";
 import { knownVersion } from "../../../compiler/catalog/newer-version.ts";
+import { codeSpan } from "../../../support/markdown.ts";
 
 export function daemonCard(analysis: Analysis, daemon: string): string | undefined {
   const targets = targetsOf(analysis, daemon);
   const [first] = targets;
   if (first === undefined) return undefined;
   const { releases, defaultRelease, requiresVersion } = first;
-  return `${head(daemon, targets)}\n\n- ${releases.length} versions, ${rangeText(releases)}${requiresVersion ? "" : `\n- default \`${defaultRelease}\``}`;
+  return `${head(daemon, targets)}\n\n- ${releases.length} versions, ${rangeText(releases)}${requiresVersion ? "" : `\n- default ${codeSpan(defaultRelease)}`}`;
 }
 
 export function versionCard(analysis: Analysis, daemon: string, version: Version): string {
@@ -40,14 +41,14 @@ export function platformCard(analysis: Analysis, platform: Platform): string {
     ...(cgroups === undefined ? [] : [`- cgroups: ${cgroups}`]),
     ...(packaged.length === 0 ? [] : [`- system packages: ${packaged.join(", ")}`]),
   ];
-  return `**\`${name}\`** · ${title}\n\n${lines.join("\n")}`;
+  return `**${codeSpan(name)}** · ${title}\n\n${lines.join("\n")}`;
 }
 
 function describeVersion(version: Version, releases: readonly Version[]): string {
   const known = knownVersion({ releases }, version);
   const all = `${releases.length} versions`;
   if (known === undefined) return `unknown version; mesosc supports ${all}, ${rangeText(releases)}`;
-  if (known !== version) return `newer than the data in mesosc; treated like \`${known}\``;
+  if (known !== version) return `newer than the data in mesosc; treated like ${codeSpan(known)}`;
   return version === releases.at(-1) ? `latest of ${all}` : `one of ${all}, ${rangeText(releases)}`;
 }
 
@@ -57,7 +58,7 @@ function targetsOf({ targets }: Analysis, daemon: string): readonly DaemonTarget
 }
 
 function head(what: string, targets: readonly DaemonTarget[]): string {
-  return `**\`${what}\`** · ${targets.map(({ title }) => title).join(", ")}`;
+  return `**${codeSpan(what)}** · ${targets.map(({ title }) => title).join(", ")}`;
 }
 
 function rangeText(versions: readonly Version[]): string {

@@ -37,6 +37,7 @@ import { listEnumValues } from "./language-values.ts";
 import { nodeKeys } from "./declared-names.ts";
 import { sectionDocs } from "../../explain/language-docs.ts";
 import { defaultValue } from "../../explain/defaults.ts";
+import { codeSpan } from "../../../support/markdown.ts";
 
 export function suggestKeys(position: FilePosition, cursor: Cursor): Suggestions {
   const used = otherEntries(position, cursor);
@@ -251,5 +252,5 @@ export function keysOfSection(
 }
 
 export function resourceCard(name: string): string {
-  return `**\`${name}\`** · resource\n\n${resourceDocs[name.replace(/\(.*/, "")] ?? "custom resource, for frameworks that support it"}`;
+  return `**${codeSpan(name)}** · resource\n\n${resourceDocs[name.replace(/\(.*/, "")] ?? "custom resource, for frameworks that support it"}`;
 }

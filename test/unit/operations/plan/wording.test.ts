@@ -107,8 +107,14 @@ test("Markdown starts with the blockers and their help", () => {
   `);
 });
 
+test("a value in a manual action is no markup", () => {
+  expect(markdown(ensemble(""), ensemble('jvm { home = "/opt/@all/_jdk_" }'))).toContain(
+    "or newer in `/opt/@all/_jdk_` on `z[1..3]` first",
+  );
+});
+
 test("nothing in a message is markup, a link or a mention", () => {
   expect(prose("set `a` to /x_y_, not @all <b> www.example.com ` 1.9.0.")).toBe(
-    "set `a` to `/x_y_`, not `@all` `<b>` `www.example.com` ' 1.9.0.",
+    "set `a` to `/x_y_`, not `@all` `<b>` `www.example.com` `` ` `` 1.9.0.",
   );
 });

@@ -146,7 +146,7 @@ test("a setting of nodes in an `on` block and in a node declaration", async () =
   const narrowed = around('on m2 { hostname = "${node.ra|ck}" }');
   expect(await hoverAt(narrowed)).toBe("**`${node.rack}`** on the nodes of m2\n\n- m2: `r-m2`");
   const declared = 'cluster c\nnode a\nnode b[1..2] { rack = "${node.na|me}" }\n';
-  expect(await hoverAt(declared)).toBe("**`${node.name}`** on the nodes of b[1..2]\n\n- b1: `b1`\n- b2: `b2`");
+  expect(await hoverAt(declared)).toBe("**`${node.name}`** on the nodes of `b[1..2]`\n\n- b1: `b1`\n- b2: `b2`");
 });
 
 test("an address pattern", async () => {
@@ -162,7 +162,7 @@ test("init systems", async () => {
 test("long and multi-line values are shortened", () => {
   expect(inlineCode("one\ntwo\nthree\n")).toBe("`one` and 2 more lines");
   expect(inlineCode("x".repeat(200))).toBe(`\`${"x".repeat(120)}…\``);
-  expect(inlineCode("a`b")).toBe("`` a`b ``");
+  expect(inlineCode("a`b")).toBe("``a`b``");
 });
 
 test("editors without Markdown support get plain text", async () => {
