@@ -17,7 +17,7 @@ export interface Disk {
   entries(folder: string): readonly Entry[];
   /** The sorted absolute paths of the files that match a glob. */
   glob(pattern: string, folder: string): readonly string[];
-  /** The sorted absolute paths of the cluster files below a directory; none if it can't be read. */
+  /** The absolute paths of the cluster files below a directory, and then those of the links to cluster files. */
   clusterFilesBelow(folder: string): readonly string[];
   /** The user's home directory. */
   readonly home: string;

@@ -41,6 +41,8 @@ export function findOnDisk(disk: Disk, main: FoundFile, folder: string): FindFil
     }
     const excess = exceededLimit(pattern);
     if (excess !== undefined) return { reason: `the glob has more than ${excess}` };
+    // Names the match of a glob that can't be read, such as a broken link.
+    let match = "";
     try {
       const paths = isGlob ? disk.glob(pattern, base) : [resolve(base, pattern)];
       if (paths.length === 0) return { reason: "no file matches" };
@@ -49,12 +51,15 @@ export function findOnDisk(disk: Disk, main: FoundFile, folder: string): FindFil
         return {
           reason: `it is a directory; to include the files in it, write \`${pattern.replace(/\/+$/, "")}/*.mesos\``,
         };
-      return paths.map((path) => ({
-        source: { uri: displayPath(path, folder), name: nameOf(path, mainFolder), text: disk.text(path) },
-        identity: disk.identity(path),
-      }));
+      return paths.map((path) => {
+        if (isGlob) match = `${relative(base, path)}: `;
+        return {
+          source: { uri: displayPath(path, folder), name: nameOf(path, mainFolder), text: disk.text(path) },
+          identity: disk.identity(path),
+        };
+      });
     } catch (error) {
-      return { reason: reasonOf(error) };
+      return { reason: match + reasonOf(error) };
     }
   };
 }

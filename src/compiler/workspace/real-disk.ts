@@ -11,12 +11,11 @@ import {
   statSync,
 } from "node:fs";
 import { homedir } from "node:os";
-import { join } from "node:path";
 import type { Disk, Entry } from "../../support/disk.ts";
 import { maxFileSize } from "../../support/limits.ts";
 import { readPem } from "../../support/pem.ts";
 import { decodeText, isText, withoutMark } from "../text/decode.ts";
-import { filesBelow, globFiles } from "./glob.ts";
+import { globFiles, listClusterFiles, whyNotClusterFile } from "./glob.ts";
 import { tryTo } from "../../support/try-to.ts";
 
 /** Opens the file once for both its content and its mode: an import can read a hundred thousand small files. */
@@ -87,7 +86,10 @@ export const realDisk: Disk = {
       .map((entry) => ({ name: entry.name, kind: kindOf(entry) }))
       .sort((left, right) => (left.name < right.name ? -1 : 1)),
   glob: globFiles,
-  clusterFilesBelow: (folder) => (tryTo(() => filesBelow(folder, ".mesos")) ?? []).map((path) => join(folder, path)),
+  clusterFilesBelow(folder) {
+    const { files, others } = listClusterFiles(folder);
+    return [...files, ...others.filter((path) => path.endsWith(".mesos") && whyNotClusterFile(path) === undefined)];
+  },
   get home() {
     return homedir();
   },

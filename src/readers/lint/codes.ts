@@ -7,7 +7,9 @@ export const fileUnrecognized = declare<Words>({
   allowable: false,
   isAboutFile: true,
   title: "file that mesosc can't check",
-  why: `\`mesosc check\` recognizes a file by its content. It accepts a cluster file, ZooKeeper's configuration under any name, a Compose file, a Kubernetes manifest or a script that runs a supported image, and the option files of Mesos and its frameworks.`,
+  why: `\`mesosc check\` recognizes a file by its content. It accepts a cluster file, ZooKeeper's configuration under any name, a Compose file, a Kubernetes manifest or a script that runs a supported image, and the option files of Mesos and its frameworks.
+
+If the search of a directory finds something that it can't read, such as a broken link named \`prod.mesos\`, this is a warning, so \`--strict\` fails. The search reads a linked cluster file only if the target is named \`*.mesos\` too, because a commit could otherwise make an error quote any file. To check such a link, name it on the command line.`,
   bad: { "zoo.cfg": "Ask Jane for the real file." },
   good: ["Ask Jane for the real file.", "dataDir=/var/lib/zookeeper\nclientPort=2181"],
   complete: true,

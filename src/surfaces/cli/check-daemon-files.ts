@@ -1,9 +1,11 @@
-// The part of `mesosc check` for the files of daemons. It is loaded only if an operand isn't a cluster file.
+// The part of `mesosc check` for the files of daemons. It is loaded only if an operand, or a path that a search finds,
+// isn't a cluster file.
 //
 // For a single zoo.cfg, the result has its diagnostics and the summary "checked 1 ZooKeeper server". The closest mesosc.json
 // applies to each file, with its severities and its `exclude`.
-import { dirname, relative, resolve } from "node:path";
+import { basename, dirname, join, relative, resolve } from "node:path";
 import { knownCodes } from "../../compiler/codes.generated.ts";
+import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
 import { escapeControls } from "../../compiler/diagnostics/escape-controls.ts";
 import { matchesExclude } from "../../compiler/settings/exclude.ts";
 import { readSettings } from "../../compiler/settings/read-settings.ts";
@@ -12,15 +14,19 @@ import { UsageError, type CliContext } from "../../compiler/cli-context.ts";
 import { platformNamed } from "../../compiler/targets/newer-platform.ts";
 import type { Targets } from "../../compiler/targets/target.ts";
 import { settingsIn } from "../../compiler/workspace/cluster-files.ts";
+import { isWithin } from "../../compiler/workspace/is-within.ts";
 import { realDisk } from "../../compiler/workspace/real-disk.ts";
 import { targetsOf } from "../../compiler/workspace/workspace.ts";
 import { ignoredByGit } from "../../readers/hosts/stores/ignored-folders.ts";
 import { findCommonFolder } from "../../readers/import/loose-files/paths.ts";
 import { showSkipped } from "../../readers/import/loose-files/skipped-input.ts";
+import { fileUnrecognized } from "../../readers/lint/codes.ts";
+import { finding } from "../../readers/lint/finding.ts";
 import { lint, type CheckedFiles, type LintInput, type LintResult } from "../../readers/lint/lint.ts";
 import { keepVerifiedLintFixes } from "../../readers/lint/verify-fixes.ts";
 import { memoizeText } from "../../support/memoize.ts";
 import { analysisRequest, validateVersion } from "./analyze-files.ts";
+import type { Omission } from "./cluster-search.ts";
 import type { Flags } from "./flags.ts";
 import { placeOf, openUserFiles, searchLimit } from "./hosts/open-user-files.ts";
 import { describeSkipped, suggestNextSteps, summarize } from "./daemon-files-summary.ts";
@@ -43,25 +49,34 @@ export async function checkDaemonFiles(
   const stated = request.versions ?? new Map<string, string>();
   validateStated(stated, targets, cli);
   const { files, folders, disk } = openUserFiles(operands, folder, texts);
+  const realPath = memoizeText((path) => realDisk.identity(path));
   const settingsAt = settingsFinder(folder);
+  const realSettingsAt = (directory: string): LocatedSettings => settingsAt(realPath(directory));
   // A mesosc.json can have errors itself. Those are only reported if it applies to an operand, a checked file or a finding.
-  const applied = new Set([...folders, ...files.map(dirname)].map(settingsAt));
+  const applied = new Set([...folders, ...files.map(dirname)].map(realSettingsAt));
   const settingsFor = (path: string): Settings => {
-    const settings = settingsAt(dirname(path));
+    const settings = realSettingsAt(dirname(path));
     applied.add(settings);
     return settings;
   };
   const excluded: string[] = [];
   const isExcluded = (path: string): boolean => {
     // The path of a directory ends with a slash, and its own mesosc.json applies to it.
-    const { exclude, folder: base } = settingsAt(path.endsWith("/") ? resolve(path) : dirname(path));
-    const matches = exclude.length > 0 && matchesExclude(exclude, relative(base, path), resolve(path));
+    const [directory, name] = path.endsWith("/") ? [resolve(path), ""] : [dirname(path), basename(path)];
+    // In a linked directory, the settings of the real directory apply too.
+    const matches = [...new Set([directory, realPath(directory)])].some((each) => {
+      const { exclude, folder: base } = settingsAt(each);
+      return exclude.length > 0 && matchesExclude(exclude, relative(base, join(each, name)), join(each, name));
+    });
     if (matches) excluded.push(path);
     return matches;
   };
+  const leadsElsewhere = (link: string): boolean =>
+    realPath(link) !== link &&
+    !folders.some((each) => isWithin(realPath(each), realPath(link)) || isWithin(realPath(link), realPath(each)));
   const isHook = cli.environment["PRE_COMMIT"] !== undefined;
   const { input, result } = lintWithoutIgnored(
-    { files, folders, disk: { ...disk, isExcluded }, targets, stated, settingsFor },
+    { files, folders, disk: { ...disk, isExcluded, leadsElsewhere }, targets, stated, settingsFor },
     isHook,
   );
   for (const { path } of result.skipped) if (input.disk.isIgnored?.(path)) excluded.push(`${path}/`);
@@ -79,7 +94,7 @@ export async function checkDaemonFiles(
     throw new UsageError(`no *.mesos files in ${place}, and no configuration of ZooKeeper or Mesos`);
   }
   const used = new Set(clusters.flatMap(({ hosts }) => hosts.flatMap(({ paths }) => paths)));
-  for (const path of used) applied.add(settingsAt(dirname(path)));
+  for (const path of used) applied.add(realSettingsAt(dirname(path)));
 
   if (flags["fix"] === true) {
     // As a filter, `--fix` prints the source.
@@ -101,6 +116,19 @@ export async function checkDaemonFiles(
       : undefined,
     hints: suggestNextSteps(clusters, importable, disk),
   };
+}
+
+/** The search for cluster files reports an unreadable path with the same warning as the search for the files of daemons. */
+export function reportUnread(unread: readonly Omission[]): readonly Diagnostic[] {
+  const help = "correct the link or the permissions, or exclude the path in mesosc.json";
+  return unread.map(({ file, reason }) => {
+    const span = { source: { uri: file, name: file, text: "" }, start: 0, end: 0 };
+    return finding(fileUnrecognized, span, {
+      message: `${file} was not checked: ${reason}`,
+      help,
+      severity: "warning",
+    });
+  });
 }
 
 /**

@@ -5,6 +5,7 @@ import { escapeControls } from "../../compiler/diagnostics/escape-controls.ts";
 import { UsageError, type CliContext } from "../../compiler/cli-context.ts";
 import { isClusterSource } from "../../compiler/workspace/cluster-source.ts";
 import { realDisk } from "../../compiler/workspace/real-disk.ts";
+import type { Omission } from "./cluster-search.ts";
 import { inputFiles } from "./input-files.ts";
 
 export interface CheckOperands {
@@ -14,6 +15,8 @@ export interface CheckOperands {
   /** The files that were read to recognize them, by operand. A pipe can be read only once. */
   readonly texts: ReadonlyMap<string, string>;
   readonly settingsErrors: readonly Diagnostic[];
+  /** The paths that the search for cluster files couldn't read. */
+  readonly unread: readonly Omission[];
 }
 
 /** For `--daemon-files`: the directories are searched for the files of daemons, even if they have cluster files. */
@@ -25,14 +28,14 @@ export function daemonOperands(operands: readonly string[], { folder }: CliConte
       `--daemon-files: ${escapeControls(file)} is not a directory`,
       "to check a file, omit the flag",
     );
-  return { clusterFiles: [], others, texts: new Map(), settingsErrors: [] };
+  return { clusterFiles: [], others, texts: new Map(), settingsErrors: [], unread: [] };
 }
 
 export async function checkOperands(operands: readonly string[], cli: CliContext): Promise<CheckOperands> {
   // The hooks for cluster files pass `.`, and must not start to report other files.
   const isHook = cli.environment["PRE_COMMIT"] !== undefined;
   const mayLackFiles = (operand: string): boolean => operands.length > 0 && !(isHook && operand === ".");
-  const { files, otherFolders, settingsErrors } = await inputFiles(operands, cli, mayLackFiles);
+  const { files, unread, otherFolders, settingsErrors } = await inputFiles(operands, cli, mayLackFiles);
   const named = new Set(operands);
   const texts = new Map<string, string>();
   const others = new Set(otherFolders);
@@ -43,5 +46,6 @@ export async function checkOperands(operands: readonly string[], cli: CliContext
     texts.set(file, text);
     if (!isClusterSource(text, file === "-" || file.endsWith(".mesos"))) others.add(file);
   }
-  return { clusterFiles: files.filter((file) => !others.has(file)), others: [...others], texts, settingsErrors };
+  const clusterFiles = files.filter((file) => !others.has(file));
+  return { clusterFiles, others: [...others], texts, settingsErrors, unread };
 }

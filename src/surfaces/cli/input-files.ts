@@ -1,15 +1,16 @@
 // Finds the cluster files that the command line refers to.
 import { statSync, type Stats } from "node:fs";
-import { basename, dirname, isAbsolute, join, relative, resolve } from "node:path";
+import { basename, dirname, join, relative, resolve } from "node:path";
 import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
 import { nearest } from "../../compiler/diagnostics/nearest.ts";
 import { escapeControls } from "../../compiler/diagnostics/escape-controls.ts";
-import { noSettings, type Settings } from "../../compiler/settings/settings.ts";
+import type { Settings } from "../../compiler/settings/settings.ts";
 import { clusterFilesIn } from "../../compiler/workspace/cluster-files.ts";
 import { realDisk } from "../../compiler/workspace/real-disk.ts";
-import { filesBelow, globFiles } from "../../compiler/workspace/glob.ts";
 import { settingsOf } from "../../compiler/workspace/workspace.ts";
 import { UsageError, type CliContext } from "../../compiler/cli-context.ts";
+import { firstOfEach } from "../../support/group-by.ts";
+import { printOmissions, searchClusterFiles, type Omission } from "./cluster-search.ts";
 
 /** Validates a file operand; `-` is standard input. Throws `UsageError` if it doesn't exist or can't be a cluster file. */
 export function inputFile(operand: string, folder: string): string {
@@ -34,7 +35,10 @@ export function inputFile(operand: string, folder: string): string {
 }
 
 interface InputFiles {
+  /** Has one name for each file, even if several links lead to it. */
   readonly files: readonly string[];
+  /** What a search couldn't read. A command that verifies files must not succeed as if it had checked these. */
+  readonly unread: readonly Omission[];
   /** The errors in the mesosc.json of each file, including the excluded ones. May contain duplicates. */
   readonly settingsErrors: readonly Diagnostic[];
   /** The directories without cluster files that `mayLackFiles` accepted. */
@@ -43,8 +47,8 @@ interface InputFiles {
 
 /**
  * Like `inputFile`, for several operands (default: the current directory). Directories, and globs that the shell did
- * not expand, are expanded to cluster files in name order. Skips files that a mesosc.json excludes, with a message if
- * the file was named explicitly.
+ * not expand, are expanded to cluster files. Prints what it leaves out on purpose, except for the files that a
+ * mesosc.json excludes from a directory or a glob that has others.
  */
 export async function inputFiles(
   operands: readonly string[],
@@ -52,50 +56,56 @@ export async function inputFiles(
   mayLackFiles?: (operand: string) => boolean,
 ): Promise<InputFiles> {
   const otherFolders: string[] = [];
-  const files = new Set<string>();
+  const files = new Map<string, string>();
+  const unread: Omission[] = [];
   const settingsErrors: Diagnostic[] = [];
-  for (const operand of operands.length === 0 ? ["."] : operands) {
-    const isOptional = mayLackFiles?.(operand) === true;
-    const expanded = expandOperand(operand, folder, isOptional);
-    if (expanded?.length === 0 && isOptional) otherFolders.push(operand);
-    // The pre-commit hooks run for every commit, also in a repository without cluster files.
-    else if (expanded?.length === 0 && environment["PRE_COMMIT"] === undefined) {
-      throw new UsageError(
-        `no *.mesos files in ${operand === "." ? "the current directory" : escapeControls(operand)}`,
-        mayLackFiles && "to check a zoo.cfg, a Compose file or Mesos' option files, run `mesosc check .`",
-      );
-    }
-    for (const file of expanded ?? [inputFile(operand, folder)]) {
-      const path = resolve(folder, file);
-      const settings = file === "-" ? noSettings : await settingsOf(realDisk, dirname(path), folder);
+  const isExcludedPath = async (path: string): Promise<boolean> => {
+    // In a linked directory, the settings of the real directory apply too.
+    for (const directory of new Set([dirname(path), realDisk.identity(dirname(path))])) {
+      const settings = await settingsOf(realDisk, directory, folder);
       for (const error of settings.diagnostics) settingsErrors.push(error);
-      if (!(await isExcluded(path, settings))) files.add(file);
-      else if (expanded === undefined) stderr.write(`skipped ${escapeControls(file)}: excluded by mesosc.json\n`);
+      if (await isExcluded(join(directory, basename(path)), settings)) return true;
+    }
+    return false;
+  };
+  for (const operand of operands.length === 0 ? ["."] : operands) {
+    const found = operand === "-" ? undefined : await searchClusterFiles(operand, folder, isExcludedPath);
+    if (found === undefined) {
+      const path = resolve(folder, inputFile(operand, folder));
+      if (operand !== "-" && (await isExcludedPath(path)))
+        stderr.write(printOmissions([{ file: operand, reason: excludedReason }]));
+      else files.set(realDisk.identity(path), operand);
+      continue;
+    }
+    const isEmpty = found.files.length + found.excluded === 0;
+    if (isEmpty && mayLackFiles?.(operand) === true && !found.unread.some(({ file }) => file.endsWith(".mesos"))) {
+      // The search for the files of daemons reports the directories that it can't read.
+      stderr.write(printOmissions(found.ignored));
+      otherFolders.push(operand);
+      continue;
+    }
+    if (found.error !== undefined) throw found.error;
+    stderr.write(printOmissions(found.ignored));
+    // The pre-commit hooks run for every commit, also in a repository without cluster files.
+    if (isEmpty && environment["PRE_COMMIT"] === undefined) {
+      stderr.write(printOmissions(found.unread));
+      const place = operand === "." ? "the current directory" : escapeControls(operand);
+      if (found.unread.length > 0) throw new UsageError(`no readable *.mesos files in ${place}`);
+      const help = mayLackFiles && "to check a zoo.cfg, a Compose file or Mesos' option files, run `mesosc check .`";
+      throw new UsageError(`no *.mesos files in ${place}`, help);
+    }
+    if (found.files.length === 0 && found.excluded > 0 && operand !== ".")
+      stderr.write(printOmissions([{ file: operand, reason: excludedReason }]));
+    for (const omission of found.unread) unread.push(omission);
+    for (const file of found.files) {
+      const identity = realDisk.identity(resolve(folder, file));
+      if (!files.has(identity)) files.set(identity, file);
     }
   }
-  return { files: [...files], settingsErrors, otherFolders };
+  return { files: [...files.values()], unread: firstOfEach(unread, ({ file }) => file), settingsErrors, otherFolders };
 }
 
-/** Expands a directory or a glob; undefined for any other operand. */
-function expandOperand(operand: string, folder: string, isOptional: boolean): readonly string[] | undefined {
-  const path = resolve(folder, operand);
-  const found = operand === "-" ? undefined : statOf(path);
-  if (found?.isDirectory() === true) return clusterFilesBelow(path, isOptional).map((name) => join(operand, name));
-  if (found !== undefined || !/[*?[{]/.test(operand)) return undefined;
-  const files = globFiles(operand, folder);
-  if (files.length === 0) throw new UsageError(`no files match ${escapeControls(operand)}`);
-  return isAbsolute(operand) ? files : files.map((file) => relative(folder, file));
-}
-
-/** An unreadable directory is an error, unless there is no cluster file and the caller searches for other files. */
-function clusterFilesBelow(path: string, isOptional: boolean): readonly string[] {
-  try {
-    return filesBelow(path, ".mesos");
-  } catch (error) {
-    if (isOptional && filesBelow(path, ".mesos", { suppressErrors: true }).length === 0) return [];
-    throw error;
-  }
-}
+const excludedReason = "excluded by mesosc.json";
 
 /** For commands whose file operand is optional. */
 export const clusterFileHelp =
@@ -120,7 +130,7 @@ export async function isExcluded(
 ): Promise<boolean> {
   if (base === undefined || exclude.length === 0) return false;
   const { matchesExclude } = await import("../../compiler/settings/exclude.ts");
-  return matchesExclude(exclude, relative(base, path), path) && statOf(path) !== undefined;
+  return matchesExclude(exclude, relative(base, path), path);
 }
 
 function statOf(path: string): Stats | undefined {

@@ -4,7 +4,7 @@ import { isInGit } from "../../compiler/emit/output.ts";
 import { isLink, refusal, requireOutsideGit } from "../../compiler/emit/own-files.ts";
 import { isWithin } from "../../compiler/workspace/is-within.ts";
 import { pathExists, physicalPath } from "../../compiler/emit/system.ts";
-import { foldersAbove } from "../../compiler/workspace/cluster-files.ts";
+import { foldersAbove, textOnDisk } from "../../compiler/workspace/cluster-files.ts";
 import { realDisk } from "../../compiler/workspace/real-disk.ts";
 
 export const outsideProject = "it is outside the project; run the command in a directory that contains it";
@@ -22,8 +22,11 @@ export function projectBounds(operands: readonly string[], folder: string): (fil
 function projectOf(operand: string, folder: string): string {
   const path = resolve(folder, realDisk.kind(resolve(folder, operand)) ? operand : operand.replace(/[*?[{].*/s, "x"));
   const isDirectory = realDisk.kind(path) === "folder";
-  // A link in a repository belongs to the checkout, so it doesn't choose a different project.
   const current = repositoryOf(folder);
+  // The user has named this directory, even if it is a link to another repository.
+  const linked = isDirectory && physicalPath(path) !== path ? repositoryOf(physicalPath(path)) : undefined;
+  if (linked !== undefined && (current === undefined || !isWithin(physicalPath(current), linked))) return linked;
+  // Any other link in a repository belongs to the checkout, so it doesn't choose a different project.
   const typed =
     current !== undefined && isWithin(current, path)
       ? current
@@ -37,13 +40,20 @@ function repositoryOf(directory: string): string | undefined {
   return foldersAbove(realDisk, join(directory, "any")).find((folder) => pathExists(join(folder, ".git")));
 }
 
-/** The path of `-o FILE`. The user names the file, but a commit can replace it with a link to any other. */
-export function outputFile(output: string, folder: string): string {
+/**
+ * The path of `-o FILE`. The user names the file, but a commit can replace it with a link to any other, such as a key. So the target
+ * must have the same extension, or be empty, or have content that `isSameKind` accepts.
+ */
+export function outputFile(output: string, folder: string, isSameKind?: (text: string) => boolean): string {
   const path = resolve(folder, output);
   requireOutsideGit(path);
   const isInCheckout = isWithin(folder, path) || repositoryOf(dirname(path)) !== undefined;
   if (!isInCheckout || !isLink(path) || dirname(path) === "/dev") return path;
-  if (projectBounds([output], folder)(path) && extname(physicalPath(path)) === extname(path)) return path;
-  const what = "is a link to a file outside the project, or to a different kind of file";
-  throw refusal(path, what, "remove the link, or pass its target to -o");
+  const help = "remove the link, or pass its target to -o";
+  if (realDisk.kind(path) === undefined) throw refusal(path, "is a broken link", help);
+  if (!projectBounds([output], folder)(path)) throw refusal(path, "is a link to a file outside the project", help);
+  if (extname(physicalPath(path)) === extname(path)) return path;
+  const text = textOnDisk(realDisk, path);
+  if (text === "" || (text !== undefined && isSameKind?.(text) === true)) return path;
+  throw refusal(path, "is a link to a different kind of file", help);
 }

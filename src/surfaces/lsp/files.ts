@@ -18,6 +18,8 @@ import {
 } from "../../compiler/workspace/cluster-files.ts";
 import { noSettings, type Settings, type SettingsFile } from "../../compiler/settings/settings.ts";
 import type { Source } from "../../compiler/text/source.ts";
+import { isWithin } from "../../compiler/workspace/is-within.ts";
+import { firstOfEach } from "../../support/group-by.ts";
 import { type Documents, uriOf } from "./documents.ts";
 
 export type Files = ReturnType<typeof createFiles>;
@@ -46,12 +48,19 @@ export function createFiles(disk: Disk, documents: Documents, workspaceFolders: 
     /** Cluster files in the workspace folders: maps each real path to the path that the editor uses. */
     inWorkspace(): ReadonlyMap<string, string> {
       inWorkspace ??= new Map(
-        workspaceFolders()
-          .flatMap((folder) => disk.clusterFilesBelow(folder))
-          .map((path) => [disk.identity(path), path]),
+        firstOfEach(
+          workspaceFolders()
+            .flatMap((folder) => disk.clusterFilesBelow(folder))
+            .map((path) => [disk.identity(path), path] as const),
+          ([identity]) => identity,
+        ),
       );
       return inWorkspace;
     },
+    /** False for a file that only a link leads to. */
+    isInWorkspace: (identity: string): boolean =>
+      files.inWorkspace().has(identity) &&
+      workspaceFolders().some((folder) => isWithin(disk.identity(folder), identity)),
     /** Real paths of the cluster files in a file's directory and its ancestors, even outside the workspace. */
     above: (identity: string): readonly string[] =>
       cached(`above ${dirname(identity)}`, () =>

@@ -66,7 +66,7 @@ export function createSession({ files, disk, folder, ...given }: SessionContext)
     ...given,
     identityOf,
     /** Whether a file is in a workspace folder, where every cluster that includes it is found. */
-    isInWorkspace: (uri: string): boolean => files.inWorkspace().has(identityOf(uri)),
+    isInWorkspace: (uri: string): boolean => files.isInWorkspace(identityOf(uri)),
     analyzedFiles,
     /** The file in the first of those clusters. */
     analyzedFile: (uri: string) => analyzedFiles(uri)[0],

@@ -105,9 +105,9 @@ function* walk(folders: readonly string[], search: Search): Iterable<Directory> 
 /** A build directory can be larger than the rest of the repository. */
 const maxIgnoredEntries = 5000;
 
-/** For a directory that Git ignores. If it is too large to find out, it may. */
+/** For a directory that Git ignores, or that a link leads to. If it is too large to find out, it may. */
 function mayHaveInputs(folder: string, { files, targets }: Search): boolean {
-  const trial = startSearch({ ...files, isIgnored: () => false }, targets);
+  const trial = startSearch({ ...files, isIgnored: () => false, leadsElsewhere: () => false }, targets);
   let entryCount = 0;
   for (const directory of walk([folder], trial)) {
     if (isOutputDirectory(directory, files)) return false;
@@ -201,9 +201,10 @@ function isComposeCandidate({ path, kind, helmChart }: FoundFile, files: UserFil
 /** Undefined for a file that concerns no daemon, and for an option, which is read with its directory. */
 function classifyFile(
   { path, kind, isOption, helmChart }: FoundFile,
-  { files, targets }: Search,
+  search: Search,
 ): RecognizedInput | SkippedInput | undefined {
-  if (kind === "link") return isDaemonFileName(nameOf(path)) ? { path, reason: "link" } : undefined;
+  const { files, targets } = search;
+  if (kind === "link") return hidesInputs(path, search) ? { path, reason: "link" } : undefined;
   const text = files.tryRead(path);
   if (text === undefined) {
     if (files.isUnreadable?.(path)) return { path, reason: "unreadable" };
@@ -217,6 +218,15 @@ function classifyFile(
   if (input !== undefined) return input;
   const reason = classifyUnused(path, text);
   return reason && { path, reason };
+}
+
+/** Whether a link leads to the configuration of a daemon, which the search therefore misses. */
+function hidesInputs(link: string, search: Search): boolean {
+  const { files, targets } = search;
+  if (isDaemonFileName(nameOf(link))) return true;
+  if (ignoredDirectory.test(link) || files.leadsElsewhere?.(link) !== true) return false;
+  const text = files.tryRead(link);
+  return text === undefined ? mayHaveInputs(link, search) : recognizeFile(link, text, targets) !== undefined;
 }
 
 /** Matches every file that is recognized or listed as skipped: a daemon's name, a typical setting, a server's ports, or a URL. */

@@ -19,6 +19,8 @@ export interface UserFiles {
   readonly isExcluded?: (path: string) => boolean;
   /** Whether Git ignores a directory. Unlike an excluded one, it is listed as skipped if it has a daemon's files. */
   readonly isIgnored?: (folder: string) => boolean;
+  /** Whether the target of a link is outside the searched directories, and doesn't contain them. */
+  readonly leadsElsewhere?: (link: string) => boolean;
   /** Limits a search to some files. Unlike the excluded files, the others aren't even read. */
   readonly isExamined?: (path: string) => boolean;
 }

@@ -11,6 +11,7 @@ import type { Analysis } from "../../../compiler/analysis.ts";
 import { escapeControls } from "../../../compiler/diagnostics/escape-controls.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { keepVerifiedFixes, listDiagnostics } from "../../../compiler/workspace/verify-fixes.ts";
+import { realDisk } from "../../../compiler/workspace/real-disk.ts";
 import { alreadyRead, analyzeFiles } from "../analyze-files.ts";
 import { withExamples, withSection, type CliCommand, type Call } from "../command.ts";
 import { checkOperands, daemonOperands, type CheckOperands } from "../check-operands.ts";
@@ -104,7 +105,9 @@ async function checkFiles(
   const { flags } = call;
   // Cluster files come first, because a file that one of them includes is never a daemon's file, whatever it contains.
   const clusters = await checkClusterFiles(cli, inputs, call);
-  const otherOperands = withoutClusterSources(inputs.others, clusters.analyses, cli.folder);
+  const isRead = sourceTest(clusters.analyses, cli.folder);
+  const otherOperands = inputs.others.filter((operand) => !isRead(operand));
+  const unread = inputs.unread.filter(({ file }) => !isRead(file));
   let daemonFiles: DaemonFilesResult | undefined;
   if (otherOperands.length > 0) {
     // Imported on demand, so that a check of cluster files doesn't load the readers.
@@ -115,6 +118,7 @@ async function checkFiles(
   const analyses = withoutIncludedFiles(clusters.analyses, cli.folder);
   const all = [
     ...inputs.settingsErrors,
+    ...(unread.length === 0 ? [] : (await import("../check-daemon-files.ts")).reportUnread(unread)),
     ...analyses.flatMap(printsFixes ? keepVerifiedFixes : listDiagnostics),
     ...compareClusters(analyses),
     ...(daemonFiles?.diagnostics ?? []),
@@ -139,9 +143,14 @@ async function checkClusterFiles(
   return { analyses, fixed: shouldFix ? [] : undefined };
 }
 
-function withoutClusterSources(operands: readonly string[], analyses: readonly Analysis[], folder: string): string[] {
-  const sourcePaths = new Set(analyses.flatMap(({ sources }) => sources.map(({ uri }) => resolve(folder, uri))));
-  return operands.filter((operand) => !sourcePaths.has(resolve(folder, operand)));
+/** Returns a test of whether a file is part of one of the clusters, under any of its names. */
+function sourceTest(analyses: readonly Analysis[], folder: string): (file: string) => boolean {
+  const paths = new Set(analyses.flatMap(({ sources }) => sources.map(({ uri }) => realPath(uri, folder))));
+  return (file) => paths.has(realPath(file, folder));
+}
+
+function realPath(file: string, folder: string): string {
+  return realDisk.identity(resolve(folder, file));
 }
 
 /**
@@ -149,7 +158,7 @@ function withoutClusterSources(operands: readonly string[], analyses: readonly A
  * The exception is the base that another cluster amends.
  */
 function withoutIncludedFiles(analyses: readonly Analysis[], folder: string): Analysis[] {
-  const path = (source: Source) => resolve(folder, source.uri);
+  const path = (source: Source) => realPath(source.uri, folder);
   const includedPaths = new Set(analyses.flatMap(({ sources: [, ...included] }) => included.map(path)));
   for (const { inheritance } of analyses)
     if (inheritance?.base !== undefined) includedPaths.delete(path(inheritance.base.source));
@@ -209,8 +218,9 @@ function toRepositoryPath(file: string, { folder, environment }: CliContext): st
   const path = resolve(folder, file);
   const root = findRepositoryRoot(dirname(path)) ?? environment["GITHUB_WORKSPACE"] ?? environment["CI_PROJECT_DIR"];
   if (root === undefined || !existsSync(path)) return undefined;
-  const fromRoot = relative(root, path);
-  return fromRoot.startsWith("..") ? undefined : fromRoot.replaceAll("\\", "/");
+  // A code host shows annotations only at the real path of a linked file.
+  const candidates = [relative(realDisk.identity(root), realDisk.identity(path)), relative(root, path)];
+  return candidates.find((each) => !each.startsWith(".."))?.replaceAll("\\", "/");
 }
 
 function findRepositoryRoot(folder: string): string | undefined {

@@ -8,6 +8,7 @@ import { realDisk } from "../../../compiler/workspace/real-disk.ts";
 import { textDifference } from "../../../compiler/emit/unified.ts";
 import { format } from "../../../formatter/format.ts";
 import { encodeLike, withoutMark } from "../../../compiler/text/decode.ts";
+import { printOmissions } from "../cluster-search.ts";
 import { withExamples, withSection, type CliCommand } from "../command.ts";
 import { sharedFlag } from "../flags.ts";
 import { inputFiles } from "../input-files.ts";
@@ -38,17 +39,19 @@ export const fmt: CliCommand = {
     ]);
   },
   async run(cli, { operands, flags }): Promise<ExitCode> {
-    const { files, settingsErrors } = await inputFiles(operands, cli);
+    const { files, unread, settingsErrors } = await inputFiles(operands, cli);
     // With invalid settings, it is unknown which files are excluded.
     if (settingsErrors.length > 0) {
       cli.stderr.write(`${printText(settingsErrors, cli.stderr.palette)}nothing was formatted\n`);
       return 1;
     }
+    cli.stderr.write(printOmissions(unread));
     const mode = flags["check"] === true ? "compare" : "write";
     const selected = mode === "write" ? withoutOutsideFiles(files, operands, cli) : files;
     const outcomes = selected.map((file) => outcomeOf(file, cli));
     for (const outcome of outcomes) finish(outcome, mode, cli);
-    return printSummary(outcomes, mode, cli);
+    const exitCode = printSummary(outcomes, mode, cli);
+    return mode === "compare" && unread.length > 0 ? 1 : exitCode;
   },
 };
 

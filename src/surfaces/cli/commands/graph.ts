@@ -45,10 +45,14 @@ export const graph: CliCommand = {
     const text = draw(isLive ? await withLiveStatus(analysis) : analysis);
     if (text === undefined) cli.stderr.write("nothing was drawn\n");
     else if (output === undefined) cli.stdout.write(text);
-    else replaceFile(outputFile(output, cli.folder), text);
+    else replaceFile(outputFile(output, cli.folder, isDiagram), text);
     return analysis.checked === undefined ? 1 : 0;
   },
 };
+
+function isDiagram(text: string): boolean {
+  return /^<(?:svg|!doctype html)/i.test(text);
+}
 
 /** Replaces the diagnostics with the problems of the running cluster. */
 async function withLiveStatus(analysis: Analysis): Promise<Analysis> {

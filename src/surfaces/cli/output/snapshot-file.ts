@@ -76,7 +76,7 @@ export async function compileSnapshot(cli: CliContext, file: string, flags: Flag
     return finish(analysis, 1, `${name} ${describeOutdated(analysis)}`, difference);
   }
   if (analysis.checked === undefined) return finish(analysis, 1, "nothing was written");
-  createOwnDirectory(dirname(outputFile(output, cli.folder)));
+  createOwnDirectory(dirname(outputFile(output, cli.folder, isSnapshot)));
   replaceFile(path, text);
   return finish(analysis, 0, `wrote ${name}`);
 }

@@ -29,7 +29,7 @@ export function settingCard(
   } = {},
 ): string {
   const { words = [], takes = expectedOf(option), where = "mesosc" } = about;
-  const known = (words.length > 0 ? words : (option.values ?? [])).map((word) => `${codeSpan(word)}`);
+  const known = (words.length > 0 ? words : (option.values ?? [])).map((word) => codeSpan(word));
   const lines = [
     `- takes ${known.length > 0 ? `one of ${known.join(", ")}` : takes}`,
     ...(option.default === undefined ? [] : [`- default ${codeSpan(String(option.default))}`]),

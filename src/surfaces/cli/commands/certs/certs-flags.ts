@@ -102,7 +102,8 @@ function readDelivered(path: string, folder: string): readonly DeliveredFile[] {
 
 /** Any extension can, because mail filters block `.cer` and `.crt`. The glob omits hidden files, such as `._zk1.pem` from macOS. */
 function mayHaveCertificates(directory: string, name: string): boolean {
-  return statSync(join(directory, name)).size <= largestBundle;
+  const status = statSync(join(directory, name), { throwIfNoEntry: false });
+  return status?.isFile() === true && status.size <= largestBundle;
 }
 
 /** A bundle of all public CAs takes about 220 kB. */

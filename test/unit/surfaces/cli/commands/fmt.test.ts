@@ -94,7 +94,7 @@ test("file modes, symbolic links and hard links are preserved", async () => {
   expect(readdirSync(folder).sort()).toEqual(["a.mesos", "b.mesos", "link.mesos", "other.mesos"]);
 });
 
-test("links below a directory are not followed", async () => {
+test("files that a link leads to outside the project are not written", async () => {
   const outside = temporaryFolder({ "x.mesos": unformatted });
   const folder = temporaryFolder({ "a.mesos": unformatted });
   symlinkSync(outside, join(folder, "elsewhere"));
