@@ -4,10 +4,12 @@ import { basename, dirname, join, relative, resolve } from "node:path";
 import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
 import { nearest } from "../../compiler/diagnostics/nearest.ts";
 import { escapeControls } from "../../compiler/diagnostics/escape-controls.ts";
+import { STATE_SUFFIX } from "../../compiler/emit/output.ts";
+import { isLink } from "../../compiler/emit/own-files.ts";
 import type { Settings } from "../../compiler/settings/settings.ts";
 import { clusterFilesIn } from "../../compiler/workspace/cluster-files.ts";
 import { realDisk } from "../../compiler/workspace/real-disk.ts";
-import { settingsOf } from "../../compiler/workspace/workspace.ts";
+import { defaultOutputOf, settingsOf, snapshotOf } from "../../compiler/workspace/workspace.ts";
 import { UsageError, type CliContext } from "../../compiler/cli-context.ts";
 import { firstOfEach } from "../../support/group-by.ts";
 import { printOmissions, searchClusterFiles, type Omission } from "./cluster-search.ts";
@@ -99,10 +101,23 @@ export async function inputFiles(
     for (const omission of found.unread) unread.push(omission);
     for (const file of found.files) {
       const identity = realDisk.identity(resolve(folder, file));
-      if (!files.has(identity)) files.set(identity, file);
+      const first = files.get(identity);
+      // Earlier states are found by the file's name, so a name that has one is preferred.
+      const names = first === undefined ? [file, relative(folder, identity)] : [first, file];
+      const isOnlyName = first === undefined && !isLink(resolve(folder, file));
+      files.set(
+        identity,
+        (isOnlyName ? undefined : names.find((name) => hasEarlierState(name, folder))) ?? first ?? file,
+      );
     }
   }
   return { files: [...files.values()], unread: firstOfEach(unread, ({ file }) => file), settingsErrors, otherFolders };
+}
+
+function hasEarlierState(file: string, folder: string): boolean {
+  const output = defaultOutputOf(file);
+  const paths = [snapshotOf(file) ?? output, output, output + STATE_SUFFIX];
+  return paths.some((path) => realDisk.kind(resolve(folder, path)) !== undefined);
 }
 
 const excludedReason = "excluded by mesosc.json";

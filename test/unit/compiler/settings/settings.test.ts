@@ -114,7 +114,9 @@ test("check and fmt skip excluded files, and say so if the file was named", asyn
     results: "",
     messages: "no problems found\n",
   });
-  expect((await mesosc(["fmt", "*.mesos", "old"], { folder })).messages).toBe("1 unchanged\n");
+  expect((await mesosc(["fmt", "*.mesos", "old"], { folder })).messages).toBe(
+    "skipped old: excluded by mesosc.json\n1 unchanged\n",
+  );
   expect((await mesosc(["check", "old/deep/d.mesos"], { folder })).messages).toBe(
     "skipped old/deep/d.mesos: excluded by mesosc.json\nno problems found\n",
   );

@@ -1,6 +1,6 @@
 // The search for cluster files reads what a link leads to, or reports why it doesn't.
 import { execFileSync } from "node:child_process";
-import { mkdirSync, readFileSync, symlinkSync } from "node:fs";
+import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import { realDisk } from "../../../../src/compiler/workspace/real-disk.ts";
@@ -58,6 +58,15 @@ test.each(["linked", "linked/*.mesos", "linked/c.mesos linked/nodes.mesos", "lin
     expect(await run(`check ${operands}`)).toEqual(await run("check real"));
   },
 );
+
+test.each(["p/prod", "store/v2"])("a linked file is compared with %s.snap", async (name) => {
+  const { base, run } = checkout({ "store/v2.mesos": dev }, { "p/prod.mesos": "../store/v2.mesos" });
+  await run(`compile ${name}.mesos --format snapshot -o ${name}.snap`);
+  writeFileSync(join(base, "store/v2.mesos"), dev.replace("zk*", "zk* { ids = { zk1: 2, zk2: 1, zk3: 3 } }"));
+  const expected = await run(`check ${name}.mesos`);
+  expect(expected.exitCode).toBe(1);
+  for (const operand of ["p", "."]) expect(await run(`check ${operand}`)).toEqual(expected);
+});
 
 test("a link to an included file is no cluster of its own, whatever its target is named", async () => {
   const files = { ...split, "real/c.mesos": `${split["real/c.mesos"]}include "more.mesos"\n`, "more.txt": "" };
