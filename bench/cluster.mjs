@@ -48,6 +48,11 @@ framework marathon on master[1..2]
 `;
 }
 
+/** Adds a setting that restarts every agent to the result of `clusterOf`. */
+export function withNewSetting(source) {
+  return source.replace("agents on r* {", "$&\n  gc_delay = 2d");
+}
+
 /** The Ansible inventory for `clusterOf(nodes)`. The hosts have no `ansible_host`, because the connection is local. */
 export function inventoryOf(nodes) {
   const { masters, racks } = sizesOf(nodes);

@@ -4,11 +4,11 @@ import { lstatSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, s
 import { cpus, tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { ansibleVersion, requireSameFiles, timePlaybook } from "./ansible.mjs";
-import { agentsWithFirewall, clientNetworks, clusterOf, rolesOf } from "./cluster.mjs";
+import { agentsWithFirewall, clientNetworks, clusterOf, rolesOf, withNewSetting } from "./cluster.mjs";
 import { measureKeystrokes } from "./editor.mjs";
 import { alternate, median, medianRatio, peakMemory, printRatio, printRow, time, timeAndMemory } from "./measure.mjs";
 import { layouts, zooCfg } from "./plain-files.mjs";
-import { previousRelease } from "./release.mjs";
+import { previousRelease, programOf } from "./release.mjs";
 
 const project = join(import.meta.dirname, "..");
 
@@ -22,6 +22,7 @@ const parts = {
   editor: measureEditor,
   plan: measurePlan,
   large: measureLargeCluster,
+  baseline: measureBaseline,
   "ansible-6": () => measureAnsible(6),
   "ansible-100": () => measureAnsible(100, 50),
 };
@@ -220,9 +221,12 @@ function ansibleMegabytes(count, distance) {
 }
 
 async function measureEditor() {
-  const measure = (racks) => (build) => measureKeystrokes(build.program, join(build.directory, `racks${racks}`), racks);
-  await compare("diagnostics after a keystroke, 1,000 lines", 7, measure(4));
-  await compare("diagnostics after a keystroke, 10,000 lines", 3, measure(40));
+  await compare("diagnostics after a keystroke, 1,000 lines", 7, keystrokesIn(4));
+  await compare("diagnostics after a keystroke, 10,000 lines", 3, keystrokesIn(40));
+}
+
+function keystrokesIn(racks) {
+  return (build) => measureKeystrokes(build.program, join(build.directory, `racks${racks}`), racks);
 }
 
 async function measurePlan() {
@@ -245,7 +249,7 @@ function planOfNetworks(count) {
 
 /** Plans a new setting on every agent of the cluster that both builds compiled last. */
 async function comparePlans(nodes, rounds) {
-  const changed = writeInput("changed.mesos", clusterOf(nodes).replace("agents on r* {", "$&\n  gc_delay = 2d"));
+  const changed = writeInput("changed.mesos", withNewSetting(clusterOf(nodes)));
   const name = `plan of ${nodes.toLocaleString("en")} changed nodes`;
   await compare(name, rounds, (build) => mesosc(build, "plan", changed, "--from", build.out));
   printMemory("  peak memory", 200, "plan", changed, "--from", current.out);
@@ -265,6 +269,33 @@ async function measureLargeCluster() {
   await compare("import of 10,000 nodes", 1, (build) => mesosc(build, ...words(build)));
   printMemory("  peak memory", 500, ...words(current));
   for (const { out } of [previous, current]) removed(out);
+}
+
+/** Compares with a fixed release, so that the small slowdowns of several releases can't add up unnoticed. */
+async function measureBaseline() {
+  const version = "0.10.0";
+  const baseline = buildAt(release.version === version ? release.program : programOf(version), "baseline");
+  async function row(name, rounds, limit, measure) {
+    const times = await alternate(rounds, { baseline: () => measure(baseline), current: () => measure(current) });
+    printRow(name, inMilliseconds(times.current));
+    printRatio(
+      `  mesosc ${version}`,
+      inMilliseconds(times.baseline),
+      medianRatio(times.current, times.baseline),
+      limit,
+    );
+  }
+  const roles = writeInput("roles.mesos", rolesOf(2_000));
+  await row("check of 10,000 lines with 2,000 roles", 9, 1, (build) => mesosc(build, "check", roles));
+
+  const input = writeInput("cluster.mesos", clusterOf(10_000));
+  for (const build of [baseline, current]) firstCompile(build, input);
+  const changed = writeInput("changed.mesos", withNewSetting(clusterOf(10_000)));
+  await row("plan of 10,000 changed nodes", 5, 1, (build) => mesosc(build, "plan", changed, "--from", build.out));
+  for (const { out } of [baseline, current]) removed(out);
+
+  await row("diagnostics after a keystroke, 1,000 lines", 5, 0.8, keystrokesIn(4));
+  await row("diagnostics after a keystroke, 10,000 lines", 3, 1, keystrokesIn(40));
 }
 
 /** `minimum` is the factor by which mesosc must be faster. Ansible runs only once, because it takes minutes. */
