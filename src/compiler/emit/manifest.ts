@@ -308,7 +308,9 @@ function* linesOf(path: string): Generator<string> {
     const decoder = new StringDecoder("utf8");
     let rest = "";
     for (let length = readSync(file, bytes); length > 0; length = readSync(file, bytes)) {
-      const lines = (rest + decoder.write(bytes.subarray(0, length))).split("\n");
+      const lines = decoder.write(bytes.subarray(0, length)).split("\n");
+      // Prepending the rest to the whole chunk would copy it.
+      lines[0] = rest + (lines[0] ?? "");
       rest = lines.pop() ?? "";
       yield* lines;
     }

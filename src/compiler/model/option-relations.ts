@@ -42,6 +42,11 @@ export function isWrittenIn(role: Role, key: string): boolean {
   return isWritten(optionsSetIn(role).get(key));
 }
 
+/** Whether a member of the role has the option, explicit or derived. */
+export function isSetIn(role: Role, key: string): boolean {
+  return optionsSetIn(role).has(key);
+}
+
 /** The options that any member of the role has. */
 export function keysSetIn(role: Role): readonly string[] {
   return [...optionsSetIn(role).keys()];

@@ -8,8 +8,8 @@ import { serviceUser } from "./service-user.ts";
 
 /** The task users that may be missing on an agent's host, because neither the system nor a package creates them. */
 export function requiredTaskUsers(agent: Member, cluster: Cluster) {
-  const users = usersToSwitchTo(agent, cluster).filter(({ name }) => name !== "root");
-  if (users.length === 0) return [];
+  const users = taskUsers(cluster).filter(({ name }) => name !== "root");
+  if (users.length === 0 || !switchesUser(agent)) return [];
   const created = membersOn(cluster, agent.node).map(packageUser);
   return users.filter(({ name }) => !created.includes(name));
 }
@@ -17,7 +17,11 @@ export function requiredTaskUsers(agent: Member, cluster: Cluster) {
 /** The frameworks' default task users. Empty if the agent runs all tasks as its own user. */
 export function usersToSwitchTo(agent: Member, cluster: Cluster) {
   const users = taskUsers(cluster);
-  return users.length > 0 && meets(agent, { option: "switch_user", is: "true" }) === true ? users : [];
+  return users.length > 0 && switchesUser(agent) ? users : [];
+}
+
+function switchesUser(agent: Member): boolean {
+  return meets(agent, { option: "switch_user", is: "true" }) === true;
 }
 
 /** The user that the service's package creates. */

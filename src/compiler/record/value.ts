@@ -4,6 +4,7 @@ import { compareVersions, inVersionRange, type Version } from "../catalog/versio
 import { printValue, readText } from "../catalog/types.ts";
 import type { Value } from "../catalog/value.ts";
 import { findCounterpart, findOption } from "../link/roles/option-lookup.ts";
+import { isSameList } from "../../support/group-by.ts";
 import { memoize, memoizeByText, memoizeText } from "../../support/memoize.ts";
 import type { Member, Setting } from "../model/cluster.ts";
 import { passedText } from "../model/secret-settings.ts";
@@ -115,6 +116,21 @@ export function printRecordValue(value: RecordValue): string {
   const { servers, path, login } = value;
   if (login !== undefined) return String(login);
   return path === undefined ? servers.join(",") : `zk://${servers.join(",")}${path}`;
+}
+
+/** A fast path for comparisons: most values are unchanged, in the same order, and have no secret. */
+export function isIdentical(before: RecordValue | undefined, after: RecordValue | undefined): boolean {
+  if (before === after) return true;
+  if (typeof before !== "object" || typeof after !== "object") return false;
+  if ("parts" in before && "parts" in after) {
+    const names = Object.keys(before.parts);
+    return (
+      isSameList(names, Object.keys(after.parts)) && names.every((name) => before.parts[name] === after.parts[name])
+    );
+  }
+  if (!isServerList(before) || !isServerList(after)) return false;
+  const hasCredentials = before.login !== undefined || after.login !== undefined;
+  return !hasCredentials && before.path === after.path && isSameList(before.servers, after.servers);
 }
 
 export function isRecordText(value: RecordValue): value is RecordText {

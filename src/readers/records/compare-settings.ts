@@ -7,15 +7,8 @@ import type { DaemonTarget } from "../../compiler/targets/target.ts";
 import type { RecordValue, ServiceRecord } from "../../compiler/record/record.ts";
 import { findCounterpart } from "../../compiler/link/roles/option-lookup.ts";
 import { printSettingName, singleSetting, type SettingName } from "./setting-name.ts";
-import { defaultOf, impliedValue } from "../../compiler/record/value.ts";
-import {
-  isSameValue,
-  withHosts,
-  type HostName,
-  isIdentical,
-  normalizeMemoryFlags,
-  listMissingSecrets,
-} from "./compare-values.ts";
+import { defaultOf, impliedValue, isIdentical } from "../../compiler/record/value.ts";
+import { isSameValue, withHosts, type HostName, normalizeMemoryFlags, listMissingSecrets } from "./compare-values.ts";
 
 /** A changed setting. A value is undefined if the setting is unset and has no default. */
 export interface Change extends SettingName {
@@ -113,7 +106,7 @@ function visitSettings(previous: ServiceRecord, service: ServiceRecord, target: 
       visit({ kind: "launch", name }, before || undefined, after || undefined);
   }
   visitOptions(previous, service, target, visit);
-  for (const name of new Set([...Object.keys(previous.environment), ...Object.keys(service.environment)]))
+  for (const name of keysOfBoth(previous.environment, service.environment))
     visit({ kind: "variable", name }, getOwn(previous.environment, name), getOwn(service.environment, name));
   if (previous.jvm.length > 0 || service.jvm.length > 0)
     visit(singleSetting("jvm"), normalizeMemoryFlags(previous.jvm), normalizeMemoryFlags(service.jvm));
@@ -129,19 +122,23 @@ function describeDisabledServices({ switchedOff }: ServiceRecord): string | unde
 /** Uses the option names of the new version. An option that is set in only one record is compared with its default. */
 function visitOptions(previous: ServiceRecord, service: ServiceRecord, target: DaemonTarget, visit: Visit): void {
   const version = service.release ?? target.defaultRelease;
-  const previousOptions = new Map<string, RecordValue>();
-  for (const [name, value] of Object.entries(previous.options)) {
-    const renamed = previous.release === version ? undefined : findCounterpart(target, version, name);
-    previousOptions.set(renamed?.name ?? name, value);
-  }
+  const currentName = (name: string): string => findCounterpart(target, version, name)?.name ?? name;
+  const previousOptions =
+    previous.release === version
+      ? previous.options
+      : Object.fromEntries(Object.entries(previous.options).map(([name, value]) => [currentName(name), value]));
   const findDefault = (record: ServiceRecord, name: string): RecordValue | undefined =>
     impliedValue(target, record.release ?? version, name) ?? defaultOf(target, version, name);
-  for (const name of new Set([...previousOptions.keys(), ...Object.keys(service.options)])) {
-    const before = previousOptions.get(name);
+  for (const name of keysOfBoth(previousOptions, service.options)) {
+    const before = getOwn(previousOptions, name);
     const after = getOwn(service.options, name);
     if (before !== after)
       visit({ kind: "option", name }, before ?? findDefault(previous, name), after ?? findDefault(service, name));
   }
+}
+
+function keysOfBoth(before: object, after: object): readonly string[] {
+  return Object.keys(before).concat(Object.keys(after).filter((name) => !Object.hasOwn(before, name)));
 }
 
 /** Names come from user input, so inherited properties such as `constructor` must not match. */

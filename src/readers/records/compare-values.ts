@@ -3,7 +3,7 @@ import { ifKnown, isKnown, isSameText, missingIn, SecretDigest, type Text } from
 import { certificatesOf } from "../../compiler/record/tls-stores.ts";
 import type { RecordText, RecordValue } from "../../compiler/record/record.ts";
 import { linePartsOf } from "../../compiler/record/server-address.ts";
-import { isList, isRecordText, isUnknownText, isServerList } from "../../compiler/record/value.ts";
+import { isList, isRecordText, isUnknownText } from "../../compiler/record/value.ts";
 
 /** Maps every name and address of a host to one canonical name. */
 export type HostName = (host: string) => string;
@@ -34,17 +34,6 @@ function isSameRecordText(before: RecordText, after: RecordText): boolean | unde
 function hasNewCertificate(before: Text, after: Text): boolean {
   const isNew = (certificate: string): boolean => certificatesOf(before)?.includes(certificate) === false;
   return certificatesOf(after)?.some(isNew) === true;
-}
-
-/** A fast path: most values are unchanged, in the same order, and have no secret. */
-export function isIdentical(before: RecordValue | undefined, after: RecordValue | undefined): boolean {
-  if (before === after) return true;
-  if (isServerList(before) && isServerList(after)) {
-    const hasCredentials = before.login !== undefined || after.login !== undefined;
-    return !hasCredentials && before.path === after.path && before.servers.join() === after.servers.join();
-  }
-  const haveParts = typeof before === "object" && typeof after === "object" && "parts" in before && "parts" in after;
-  return haveParts && JSON.stringify(before.parts) === JSON.stringify(after.parts);
 }
 
 export function listMissingSecrets(value: RecordValue | undefined): readonly string[] {

@@ -1,12 +1,13 @@
 // Compares two values of `attributes` or `resources` to detect additions and removals.
 import type { NumberRange } from "../../catalog/types/ranges.ts";
 import type { RecordValue } from "../../record/record.ts";
-import { isUnknownText, printRecordValue } from "../../record/value.ts";
+import { isIdentical, isUnknownText, printRecordValue } from "../../record/value.ts";
 import { rangesIn } from "../../model/network/offered-ports.ts";
 
 /** Whether both values have the same entries. Values without entries are compared as strings. */
 export function isEquivalent(before: RecordValue | undefined, after: RecordValue | undefined): boolean {
-  if (before === after || before === undefined || after === undefined) return before === after;
+  if (isIdentical(before, after)) return true;
+  if (before === undefined || after === undefined) return false;
   if (isUnknownText(before) || isUnknownText(after)) return true;
   if (printRecordValue(before) === printRecordValue(after)) return true;
   return isAddition(before, after, "labels") && isAddition(after, before, "labels");

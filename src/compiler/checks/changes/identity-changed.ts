@@ -86,11 +86,12 @@ agents on a[1..2] {
 
 function listRefusedChanges(member: Member, previous: ClusterRecord): readonly Change[] {
   const oldService = previousService(member, previous);
-  // A service that is new, or whose state directory moved, starts with a new identity.
-  if (oldService === undefined || movedDirectories(member, oldService).length > 0) return [];
+  if (oldService === undefined) return [];
   const refused = member.role.target.identity
-    .flatMap((identity) => findChange(member, identity, oldService) ?? [])
-    .filter((change) => !isAccepted(change));
+    .map((identity) => findChange(member, identity, oldService))
+    .filter((change): change is Change => change !== undefined && !isAccepted(change));
+  // A service whose state directory moved starts with a new identity.
+  if (refused.length === 0 || movedDirectories(member, oldService).length > 0) return [];
   const acceptedWith = findAcceptingSetting(refused, member);
   return refused.map((change) => ({ ...change, acceptedWith }));
 }

@@ -89,6 +89,7 @@ function findSuccessions(cluster: Cluster, current: Node, previous: ClusterRecor
     recordedRole(service) === member.role.name &&
     !hasGainedName(service, member, members);
   const orphans = new Set(node.services.filter((service) => !members.some((member) => isOwn(service, member))));
+  if (orphans.size === 0) return [];
   const newcomers = new Set(members.filter((member) => !node.services.some((service) => isOwn(service, member))));
 
   const successions: Succession[] = [];

@@ -12,7 +12,7 @@ import { settingSpan } from "../../model/spans.ts";
 import type { RecordValue, ServiceRecord } from "../../record/record.ts";
 import { defaultOf, isSecret, optionValue, printRecordValue } from "../../record/value.ts";
 import { declareChangeCheck, mergeNodes, type Finding } from "../check.ts";
-import { continuedService } from "./framework-state.ts";
+import { continuedService, predecessorOf } from "./framework-state.ts";
 import { previousValue } from "./previous.ts";
 
 export interface InvalidatedState {
@@ -52,9 +52,10 @@ framework marathon on m[1..2] { mesos_role = web }
   *compare(cluster, previous): Iterable<Conflict> {
     for (const role of cluster.roles) {
       for (const option of optionsWith(role.target, "invalidates")) {
-        const changes = role.members.flatMap(
-          (member) => changeOf(member, option, continuedService(member, cluster, previous)) ?? [],
-        );
+        const changes = role.members
+          .flatMap((member) => changeOf(member, option, predecessorOf(member, previous)) ?? [])
+          // A service that starts without its previous state has none to invalidate.
+          .filter(({ member }) => continuedService(member, cluster, previous) !== undefined);
         for (const fact of option.invalidates ?? []) yield* conflictsIn(role, option, fact, changes);
       }
     }
@@ -86,7 +87,7 @@ function* conflictsIn(
   }
 }
 
-/** Undefined if the value is unchanged or unknown, or if the service starts without its previous state. */
+/** Undefined if the value is unchanged or unknown, or if the service is new. */
 function changeOf(member: Member, option: OptionFacts, deployed: ServiceRecord | undefined): ValueChange | undefined {
   if (deployed === undefined || member.invalidOptions.has(option.name)) return undefined;
   const values = valuesOf(member, deployed, option);

@@ -10,7 +10,7 @@ import { advise, assignment, clusterOwner, either, removal, type Advice } from "
 import { formatList } from "../../diagnostics/wording.ts";
 import { settingOf, type Cluster, type Member, type Setting } from "../../model/cluster.ts";
 import { wordsOf } from "../../model/member-settings.ts";
-import { isIneffective, isSatisfied, relationsOf } from "../../model/option-relations.ts";
+import { isIneffective, isSatisfied, isSetIn, relationsOf } from "../../model/option-relations.ts";
 import { nodeNames, daemonTitle } from "../../model/role-title.ts";
 import type { Cgroups, CgroupsLimit } from "../../targets/target.ts";
 import type { Span } from "../../text/source.ts";
@@ -42,6 +42,7 @@ agents on a[1..2] {
   good: ["1.11.0", "1.11.0-0.9.0"],
   *checkRole(role, cluster) {
     for (const limit of role.target.cgroups) {
+      if (limit.when?.option !== undefined && !isSetIn(role, limit.when.option)) continue;
       const members = role.members.filter((member) => isLimited(limit, member));
       if (members.length === 0) continue;
       const groups = groupBy(members, (member) => {

@@ -34,8 +34,9 @@ masters on m[1..3] { log_dir = "/var/log/mesos" }
   *run({ roles }) {
     const logs = roles.flatMap((role) =>
       optionsWith(role.target, "unpruned").flatMap(({ name, unpruned }): LogDirectory[] => {
-        const members = role.members.filter((member) => typeof unpruned !== "object" || applies(unpruned, member));
-        const [setting] = members.flatMap((member) => member.settings.get(name) ?? []);
+        const setting = role.members
+          .find((member) => member.settings.has(name) && (typeof unpruned !== "object" || applies(unpruned, member)))
+          ?.settings.get(name);
         return setting === undefined ? [] : [{ role, name, setting }];
       }),
     );

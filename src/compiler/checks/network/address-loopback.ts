@@ -1,6 +1,6 @@
 // address-loopback: an address that only the node itself can reach.
 // Observed on three hosts with ZooKeeper 3.8.0: a server at 127.0.0.1 binds its election port there and never joins.
-import type { Cluster, Role } from "../../model/cluster.ts";
+import { settingOf, type Cluster, type Member, type Role } from "../../model/cluster.ts";
 import { roleTitle } from "../../model/role-title.ts";
 import type { Span } from "../../text/source.ts";
 import { declareCheck } from "../check.ts";
@@ -81,7 +81,13 @@ function unreachableIn({ nodes, ensembles, roles, span: declaration }: Cluster):
 /** The unreachable addresses that a role's members advertise. */
 function advertisedBy(role: Role): readonly AdvertisedAddress[] {
   const names = role.members.length > 1 ? [...advertisedOptions, ...forwardingOptions] : advertisedOptions;
-  const settings = names.filter((key) => isWrittenIn(role, key)).flatMap((key) => writtenSettings(role.members, key));
+  // Grouping thousands of different host names is slow, so only the members with a suspicious value are grouped.
+  const suspects = (key: string): readonly Member[] =>
+    role.members.filter((member) => {
+      const text = settingOf(member, key)?.text ?? "";
+      return isLoopback(text) || isWildcard(text);
+    });
+  const settings = names.filter((key) => isWrittenIn(role, key)).flatMap((key) => writtenSettings(suspects(key), key));
   const variables = [...new Set(role.members.map((member) => member.environment))].flat();
   return [
     ...settings.map(({ setting: { option, text }, span }) => ({ what: option.name, text, span })),
