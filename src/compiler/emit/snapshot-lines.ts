@@ -33,7 +33,7 @@ export function shapeOf(content: string): string {
 }
 
 /** The contents must have the same shape. */
-export function mergeLines(contents: readonly NodeContent[]): readonly MergedLine[] {
+export function mergeLines(contents: readonly NodeContent[], printList: PrintNodes): readonly MergedLine[] {
   // In a line, text and values alternate.
   const piecesOf = memoizeText((line) => line.split(valuePattern));
   const linesOf = memoizeText((content) =>
@@ -49,7 +49,7 @@ export function mergeLines(contents: readonly NodeContent[]): readonly MergedLin
       const groups = groupBy(own, ({ host, content }) => generalize(content, host));
       if (groups.size === 1) return [...groups.keys()].join("");
       const variable = `{{${values.length + 1}}}`;
-      values.push(printValues(variable, groups));
+      values.push(printValues(variable, groups, printList));
       return variable;
     });
     return { text: escapeEnd(merged.join("")), values: values.flat() };
@@ -57,12 +57,16 @@ export function mergeLines(contents: readonly NodeContent[]): readonly MergedLin
 }
 
 /** `{{1}} = r1 on a[1..20]`, or `{{1}} = [1..3] on zk[1..3]` if the values are as consecutive as their nodes. */
-function printValues(variable: string, groups: ReadonlyMap<string, readonly NodeContent[]>): string[] {
+function printValues(
+  variable: string,
+  groups: ReadonlyMap<string, readonly NodeContent[]>,
+  printList: PrintNodes,
+): string[] {
   const all = Array.from(groups, ([value, own]) => ({ value, nodes: own.map(({ host }) => host.name) }));
   const shared = all.filter(({ nodes }) => nodes.length > 1);
   const unique = all.filter(({ nodes }) => nodes.length === 1).map(({ value, nodes }) => [value, ...nodes]);
   return [
-    ...shared.flatMap(({ value, nodes }) => printNodes(`    ${variable} = ${value} on`, nodes)),
+    ...shared.flatMap(({ value, nodes }) => printList(`    ${variable} = ${value} on`, nodes)),
     ...collapseRanges(unique).map((row) => `    ${variable} = ${row.join(" on ")}`),
   ];
 }
@@ -95,6 +99,30 @@ export function printNodes(start: string, nodes: readonly string[]): readonly st
   if (list.length <= maxListLength) return [`${start} ${list}`];
   const indent = " ".repeat(start.search(/\S/) + 2);
   return [`${start} these nodes:`, ...ranges.map((range) => indent + range)];
+}
+
+export type PrintNodes = typeof printNodes;
+
+/** The names of fewer nodes are easier to read. */
+const smallestGroup = 10;
+
+/** Like `printNodes`, but with a variable for all nodes of a service, so that a new agent changes one list instead of many. */
+export function abbreviateNodes(services: readonly (readonly [name: string, nodes: readonly string[]])[]): PrintNodes {
+  const groups = services
+    .filter(([, own]) => own.length >= smallestGroup)
+    .sort(([left, leftNodes], [right, rightNodes]) => rightNodes.length - leftNodes.length || (left < right ? -1 : 1));
+  return (start, nodes) => {
+    const rest = new Set(nodes);
+    const variables: string[] = [];
+    for (const [service, own] of groups) {
+      if (!own.every((node) => rest.has(node))) continue;
+      variables.push(`{{${service}}}`);
+      for (const node of own) rest.delete(node);
+    }
+    if (variables.length === 0) return printNodes(start, nodes);
+    const prefix = `${start} ${variables.join(", ")}`;
+    return rest.size === 0 ? [prefix] : printNodes(`${prefix},`, [...rest]);
+  };
 }
 
 /** Turns each "these nodes:", with its line for each range, back into "a[1..9], b[1..9]". */

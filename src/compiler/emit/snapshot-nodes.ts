@@ -1,14 +1,16 @@
 // Pairs the nodes of two snapshots, and finds the services that have left or joined a node.
 import { groupBy } from "../../support/group-by.ts";
 import { compareNames } from "../link/names/collapse-ranges.ts";
+import { readFacts, type Facts } from "./snapshot-facts.ts";
 import { unescapeText, type Host } from "./snapshot-lines.ts";
 import type { Entry } from "./snapshot.ts";
 
 export interface SnapshotNode {
   readonly host: Host;
   readonly os: string | undefined;
-  /** The version of each service. */
-  readonly services: ReadonlyMap<string, string>;
+  /** The facts about each service, which include its version. */
+  readonly services: ReadonlyMap<string, Facts>;
+  readonly clients: ReadonlyMap<string, Facts>;
   /** Its files, links and libraries, by kind and path. */
   readonly files: ReadonlyMap<string, Entry>;
 }
@@ -49,11 +51,15 @@ function groupNodes(all: readonly Entry[]): ReadonlyMap<string, SnapshotNode> {
 
 function toNode(entries: readonly [Entry, ...Entry[]]): SnapshotNode {
   const services = entries.filter(({ kind }) => kind === "service");
+  const clients = entries.filter(({ kind }) => kind === "client");
   const files = entries.filter(({ kind }) => kind === "file" || kind === "link" || kind === "library");
   return {
     host: entries[0].host,
     os: entries.find(({ kind }) => kind === "os")?.name,
-    services: new Map(services.map(({ name, details }) => [name, details])),
+    services: new Map(
+      services.map(({ name, details, content }) => [name, readFacts(`version: ${details}\n${content}`)]),
+    ),
+    clients: new Map(clients.map(({ name, content }) => [name, readFacts(content)])),
     files: new Map(files.map((entry) => [`${entry.kind} ${unescapeText(entry.name)}`, entry])),
   };
 }

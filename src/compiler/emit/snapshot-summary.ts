@@ -1,17 +1,27 @@
-// Summarizes the differences between two snapshots in the terms of the cluster: nodes, addresses, services and versions.
+// Summarizes the differences between two snapshots in the terms of the cluster: nodes, addresses, services, roles and clients.
 import { groupBy } from "../../support/group-by.ts";
 import { collapseRanges, joinNames } from "../link/names/collapse-ranges.ts";
+import type { Facts } from "./snapshot-facts.ts";
 import { findPlacements, type Kept, type NodePairing, type SnapshotNode } from "./snapshot-nodes.ts";
 
 export function summarize(pairing: NodePairing): readonly string[] {
   const { removed, added, kept } = pairing;
+  const before = [...removed, ...kept.map((node) => node.before)];
+  const after = [...added, ...kept.map((node) => node.after)];
+  const lacksFacts = before.some(({ services }) => [...services.values()].some(hasOnlyVersion));
   return [
+    ...(lacksFacts ? ["added the roles and clients, which snapshots of mesosc 0.11 and earlier don't have"] : []),
     ...describeNodes("removed", removed),
     ...describeNodes("added", added),
     ...describeHosts(kept),
     ...describePlacements(pairing),
     ...describeSoftware(kept),
+    ...(lacksFacts ? [] : describeClients(before, after)),
   ];
+}
+
+function hasOnlyVersion(service: Facts): boolean {
+  return service.size === 1;
 }
 
 /** `a[4..5]: added nodes at 10.0.0.[24..25] (debian12), with mesos-agent 1.11.0`. Their files aren't listed. */
@@ -27,7 +37,7 @@ function describeNodes(verb: "added" | "removed", nodes: readonly SnapshotNode[]
 }
 
 function listSoftware({ os, services }: SnapshotNode): string {
-  const names = Array.from(services, (service) => service.join(" "));
+  const names = Array.from(services, ([name, facts]) => `${name} ${facts.get("version")}`);
   return os === undefined ? "" : ` (${os}), with ${names.sort().join(", ") || "no services"}`;
 }
 
@@ -51,24 +61,50 @@ function describePlacements(pairing: NodePairing): readonly string[] {
   return findPlacements(pairing).flatMap(({ service, left, joined }) => {
     if ([...left, ...joined].every((node) => wholeNodes.has(node))) return [];
     if (joined.length === 0) return `${service}: removed from ${list(left)}`;
-    const versions = [...new Set(joined.map(({ services }) => services.get(service)))];
-    const isSameVersion = versions.every((version) => left.some(({ services }) => services.get(service) === version));
+    const valuesOf = (key: string, nodes: readonly SnapshotNode[]): ReadonlySet<string> =>
+      new Set(nodes.flatMap(({ services }) => services.get(service)?.get(key) ?? []));
+    // A new service needs only its version. A moved one has every fact that changes along with the move.
+    const news = (left.length === 0 ? ["version"] : ["version", "role", "packaging"]).flatMap((key) => {
+      const [from, to] = [valuesOf(key, left), [...valuesOf(key, joined)]];
+      return to.every((value) => from.has(value)) ? [] : `${key} ${to.join(", ")}`;
+    });
     const change = left.length === 0 ? "added on" : `moved from ${list(left)} to`;
-    return `${service}: ${change} ${list(joined)}${isSameVersion ? "" : `, with version ${versions.join(", ")}`}`;
+    return `${service}: ${change} ${list(joined)}${news.length === 0 ? "" : `, with ${news.join(" and ")}`}`;
   });
 }
 
 function describeSoftware(nodes: readonly Kept[]): readonly string[] {
   const changes = nodes.flatMap(({ before, after }) => {
-    const versions = Array.from(after.services, ([service, to]) => {
-      return { subject: `${service}: changed version`, from: before.services.get(service), to };
+    const services = [...after.services].flatMap(([service, to]) => {
+      const from = before.services.get(service) ?? to;
+      const keys = hasOnlyVersion(from) ? ["version"] : [...from.keys(), ...to.keys()];
+      return describeFacts(service, from, to, keys);
     });
-    return [{ subject: "os: changed", from: before.os, to: after.os }, ...versions]
-      .filter(({ from, to }) => from !== undefined && from !== to)
-      .map(({ subject, from, to }) => ({ node: after.host.name, text: `${subject} from ${from} to ${to}` }));
+    const os =
+      before.os === undefined || before.os === after.os ? [] : [`os: changed from ${before.os} to ${after.os}`];
+    return [...os, ...services].map((text) => ({ node: after.host.name, text }));
   });
   return Array.from(
     groupBy(changes, ({ text }) => text),
     ([text, same]) => `${text} on ${joinNames(same.map(({ node }) => node))}`,
   );
+}
+
+/** `client kafka: changed path from /kafka to /events`. A client belongs to no node. */
+function describeClients(before: readonly SnapshotNode[], after: readonly SnapshotNode[]): readonly string[] {
+  const clientsOf = (nodes: readonly SnapshotNode[]) => new Map(nodes.flatMap(({ clients }) => [...clients]));
+  const [old, fresh] = [clientsOf(before), clientsOf(after)];
+  return [...new Map([...old, ...fresh])].flatMap(([name, facts]) => {
+    const from = old.get(name);
+    if (from !== undefined && fresh.has(name))
+      return describeFacts(`client ${name}`, from, facts, [...from.keys(), ...facts.keys()]);
+    const verb = from === undefined ? "added" : "removed";
+    return `client ${name}: ${verb}, with path ${facts.get("path")} in ensemble ${facts.get("ensemble")}`;
+  });
+}
+
+function describeFacts(subject: string, from: Facts, to: Facts, keys: readonly string[]): readonly string[] {
+  return [...new Set(keys)]
+    .filter((key) => from.get(key) !== to.get(key))
+    .map((key) => `${subject}: changed ${key} from ${from.get(key) ?? "none"} to ${to.get(key) ?? "none"}`);
 }

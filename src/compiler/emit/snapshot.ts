@@ -7,22 +7,37 @@ import { maskPasswordsInFile } from "../../support/plain-passwords.ts";
 import { mask } from "../../support/secret.ts";
 import type { ClusterTrees, NodeTree, TreeFile } from "../generate/tree.ts";
 import { collapseRanges, compareNames } from "../link/names/collapse-ranges.ts";
-import { withGroups, withoutGroups } from "./snapshot-groups.ts";
-import { escapeText, generalize, mergeLines, printNodes, shapeOf, type Host } from "./snapshot-lines.ts";
+import { printClientFacts, printServiceFacts } from "./snapshot-facts.ts";
+import {
+  abbreviateNodes,
+  escapeText,
+  generalize,
+  mergeLines,
+  printNodes,
+  shapeOf,
+  type Host,
+  type PrintNodes,
+} from "./snapshot-lines.ts";
 
 const title = "# mesosc snapshot of cluster ";
 
 export interface Entry {
   readonly host: Host;
-  readonly kind: "node" | "os" | "service" | "file" | "link" | "library";
+  /** A snapshot of only some nodes has the line `partial snapshot`. */
+  readonly kind: "node" | "os" | "partial" | "service" | "client" | "file" | "link" | "library";
   /** A name or a path, escaped. */
   readonly name: string;
   /** The address of a node, the version of a service, or the mode and owner of a file. */
   readonly details: string;
+  /** The text of a file, the target of a link, or the facts about a service or a client. */
   readonly content: string;
   /** The service or bundle that the entry is listed under. Undefined if it has none or several, or was read from a snapshot. */
   readonly service?: string | undefined;
+  /** Set if it was read from a snapshot. Entries with the same template differ only in their nodes' names and addresses. */
+  readonly template?: Template;
 }
+
+export type Template = (host: Host) => Entry;
 
 /** The entries of several nodes, printed once. */
 interface Block {
@@ -31,6 +46,8 @@ interface Block {
   /** Never depends on the nodes, so that a block stays in place when they change. */
   readonly order: string;
   readonly nodes: readonly string[];
+  /** The `on` line, for a block that starts a section. */
+  readonly start: readonly string[];
   readonly lines: readonly string[];
 }
 
@@ -47,7 +64,7 @@ export function printSnapshot(
 }
 
 /** The order of the nodes in `all` doesn't matter, and so neither does the order of their declarations. */
-export function printEntries(cluster: string, all: readonly Entry[]): string {
+function printEntries(cluster: string, all: readonly Entry[]): string {
   const byNode = groupBy(all, ({ host }) => host.name);
   const sorted = [...byNode.keys()].sort(compareNames).flatMap((name) => byNode.get(name) ?? []);
   const hosts = sorted.filter(({ kind }) => kind === "node").map(({ host }) => host);
@@ -56,7 +73,14 @@ export function printEntries(cluster: string, all: readonly Entry[]): string {
   const variants = [...groupBy(withCommonPaths(entries), headingOf).values()].flatMap((same) => [
     ...groupBy(same, ({ content }) => shape(content)).values(),
   ]);
-  const blocks = variants.map(blockOf).sort((left, right) => (left.order < right.order ? -1 : 1));
+  const services = groupBy(
+    entries.filter(({ kind }) => kind === "service"),
+    ({ name }) => name,
+  );
+  const printList = abbreviateNodes(Array.from(services, ([name, own]) => [name, own.map(({ host }) => host.name)]));
+  const blocks = variants
+    .map((same) => blockOf(same, printList))
+    .sort((left, right) => (left.order < right.order ? -1 : 1));
   const rows = hosts.map(({ name, address }) => (address === undefined ? [name] : [name, address]));
   const lines = [
     `${title}${cluster}`,
@@ -65,11 +89,11 @@ export function printEntries(cluster: string, all: readonly Entry[]): string {
       .flatMap(collapseRanges)
       .map((row) => `node ${row.join(" at ")}`),
     ...blocks.flatMap((block, index) => [
-      ...(isSameSection(block, blocks[index - 1]) ? [] : ["", ...printNodes("on", block.nodes)]),
+      ...(isSameSection(block, blocks[index - 1]) ? [] : ["", ...block.start]),
       ...block.lines,
     ]),
   ];
-  return withGroups(`${lines.join("\n")}\n`);
+  return `${lines.join("\n")}\n`;
 }
 
 /** A section lists its nodes once, so that a new node changes one line for each section instead of one for each file. */
@@ -86,16 +110,19 @@ function collectEntries(
   const maskerFor = memoizeText((name) => memoizeText((content) => maskFile(withoutCertificates(content), name)));
   const shown = ({ path, content }: TreeFile): string =>
     maskerFor(path.slice(path.lastIndexOf("/") + 1))(mask(content));
+  const isPartial = trees.nodeNames.some((name) => selected?.has(name) === false);
   const entries: Entry[] = [];
   for (const tree of trees.nodes()) {
     if (selected?.has(tree.node) === false) continue;
-    entries.push(...entriesOf(tree, { name: tree.node, address: tree.address }, shown));
+    const host = { name: tree.node, address: tree.address };
+    entries.push(...entriesOf(tree, host, shown));
+    if (isPartial) entries.push({ host, kind: "partial", name: "snapshot", details: "", content: "" });
   }
   return entries;
 }
 
 function entriesOf(tree: NodeTree, host: Host, shown: (file: TreeFile) => string): Entry[] {
-  const { os, releases, files } = tree;
+  const { os, record, files } = tree;
   const entry = (kind: Entry["kind"], name: string, details = "", content = "", service?: string): Entry => ({
     host,
     service,
@@ -110,8 +137,14 @@ function entriesOf(tree: NodeTree, host: Host, shown: (file: TreeFile) => string
     if (isLibrary === true) return entry("library", path, details);
     return entry(kind, path, details, shown(file), serviceOf(file, tree));
   };
-  const services = Object.entries(releases).map(([name, version]) => entry("service", name, version, "", name));
-  return [entry("node", "", host.address), entry("os", os), ...services, ...files.map(fileEntry)];
+  const services = record.services.map((service) =>
+    entry("service", service.name, service.release, printServiceFacts(service), service.name),
+  );
+  // A service that stores clients has all of them. The tilde sorts their section after those of the services.
+  const clients = (record.services.find((service) => service.clients !== undefined)?.clients ?? []).map((client) =>
+    entry("client", client.name, "", printClientFacts(client), "~clients"),
+  );
+  return [entry("node", "", host.address), entry("os", os), ...services, ...clients, ...files.map(fileEntry)];
 }
 
 /** The link that disables mesos-master on an agent is listed under mesos-agent, whose package installs both. */
@@ -143,40 +176,30 @@ function headingOf({ kind, name, details }: Entry): string {
 }
 
 /** The entries have the same heading, and contents of the same shape. */
-function blockOf(entries: readonly [Entry, ...Entry[]]): Block {
+function blockOf(entries: readonly [Entry, ...Entry[]], printList: PrintNodes): Block {
   const [first] = entries;
   const { kind, name, content } = first;
   const service = entries.every((entry) => entry.service === first.service) ? (first.service ?? "") : "";
   const nodes = entries.map(({ host }) => host.name);
-  const isFact = kind === "os" || kind === "service";
-  const prefix = kind === "link" ? "  ->" : "  |";
-  const body = mergeLines(entries).flatMap(({ text, values }) => [`${prefix} ${text}`.trimEnd(), ...values]);
+  const isFact = kind !== "file" && kind !== "link" && kind !== "library";
+  const prefix = isFact ? " " : kind === "link" ? "  ->" : "  |";
+  const body = mergeLines(entries, printList).flatMap(({ text, values }) => [`${prefix} ${text}`.trimEnd(), ...values]);
   const ending = kind === "file" && content !== "" && !content.endsWith("\n") ? ["  \\ no final newline"] : [];
   return {
     service,
     order: [service, isFact ? "" : name, headingOf(first), shapeOf(content)].join("\n"),
     nodes,
+    // The section of a service defines the abbreviation for its nodes.
+    get start() {
+      return (kind === "service" ? printNodes : printList)("on", nodes);
+    },
     lines: [...(isFact ? [] : [""]), headingOf(first), ...body, ...ending],
   };
 }
 
-/**
- * Whether two snapshots have the same blocks on the same nodes. Their order is ignored, because mesosc 0.6 to 0.10 sort the blocks
- * by their nodes, and because the entries that are read from a snapshot have no service to sort by. So are the
- * abbreviations for the nodes of a service, which mesosc 0.11 and earlier don't write.
- */
+/** The text depends only on the cluster, and not on the order of its declarations. */
 export function isSameSnapshot(left: string, right: string): boolean {
-  return left === right || withSortedBlocks(withoutGroups(left)) === withSortedBlocks(withoutGroups(right));
-}
-
-function withSortedBlocks(snapshot: string): string {
-  const [head, ...sections] = snapshot.split(/(?<=\n)(?=\non )/);
-  const blocks = sections.flatMap((section) => {
-    // A block starts with its heading, or with the empty line before the heading.
-    const [nodes = "", ...own] = section.split(/(?<=[^\n]\n)(?! )/);
-    return own.length === 0 ? [nodes] : own.map((block) => nodes + block);
-  });
-  return JSON.stringify([head, blocks.sort()]);
+  return left === right;
 }
 
 /** Also recognizes a snapshot that starts with a merge conflict. */

@@ -10,6 +10,7 @@ import { certificatesOf, storeFiles, storesOf, storeValue } from "../../../compi
 import type { StoreFacts } from "../../../compiler/targets/facts/rollout-facts.ts";
 import type { DaemonTarget } from "../../../compiler/targets/target.ts";
 import type { PemReader } from "../../../support/pem.ts";
+import { isKnown, Secret } from "../../../support/secret.ts";
 import { groupOf } from "../groups.ts";
 import type { PlannedChange } from "../changes/planned-change.ts";
 import { PemFile } from "./pem-file.ts";
@@ -56,6 +57,8 @@ function deployedCas(change: PlannedChange, facts: StoreFacts, after: readonly s
   // If the cluster's own services (`peers`) verify the certificates, some CA has signed those, but without a truststore no file
   // names it. For other connections, no CA has to stay trusted.
   if (deployed === undefined) return facts.peers === true ? undefined : [];
+  // A snapshot has no certificates, so it shows no rotation. The plan that deploys the change has them.
+  if (deployed instanceof Secret && !isKnown(deployed)) return after;
   // A digest can't be compared without the key that it was computed with, but the IDs of the CAs can.
   const isSame = isSameValue(deployed, storeValue(service, facts.truststore) ?? "") ?? previous?.ca === service.ca;
   return isSame ? after : certificatesOf(deployed);

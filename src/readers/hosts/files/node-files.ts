@@ -20,6 +20,8 @@ export interface FileStore {
   readonly bytes?: (path: string) => Uint8Array | undefined;
   /** The source of a file that is written inside another one, such as a value of a ConfigMap. */
   readonly embedded?: (path: string) => Traced | undefined;
+  /** Set if no editor has touched the files, so that even an invisible character is part of a value. */
+  readonly isExact?: true;
 }
 
 /** Resolves paths and follows links inside the tree. Nothing outside the tree is ever read. */
@@ -162,7 +164,7 @@ const removeStrayCharacters = memoizeLast(stripArtifacts);
 
 function readWithoutStrayCharacters(realPath: string, { store, strayCharacters }: ReadState): Text {
   const text = store.read(realPath);
-  const stray = machineWritten.test(realPath) ? undefined : findStrayCharacters(reveal(text));
+  const stray = store.isExact === true || machineWritten.test(realPath) ? undefined : findStrayCharacters(reveal(text));
   if (stray === undefined) return text;
   // A decoded byte-order mark is the same character in every encoding, so only the bytes can identify UTF-16.
   const bytes = stray === "a byte-order mark" ? store.bytes?.(realPath) : undefined;

@@ -1,31 +1,24 @@
-// Recovers the record of a cluster from the files in its snapshot, as import does from the files of hosts.
+// Recovers the record of a cluster from its snapshot.
 //
 // A snapshot is mesosc's generated files for all nodes as one text, with masked secrets. It has nothing to do with ZooKeeper's
 // data.
-import { withCurrentRoles } from "../../../compiler/checks/changes/renamed-roles.ts";
 import type { Entry } from "../../../compiler/emit/snapshot.ts";
-import { unescapeText } from "../../../compiler/emit/snapshot-lines.ts";
-import type { Cluster } from "../../../compiler/model/cluster.ts";
-import type { ClusterRecord, NodeRecord, RecordValue, ServiceRecord } from "../../../compiler/record/record.ts";
+import { layoutOf } from "../../../compiler/model/layout-of.ts";
+import { membersOf, type Cluster } from "../../../compiler/model/cluster.ts";
+import type { ClusterRecord, NodeRecord, ServiceRecord } from "../../../compiler/record/record.ts";
 import { recordOf } from "../../../compiler/record/record-of.ts";
 import { parseServerId } from "../../../compiler/record/server-line.ts";
-import { isAddress, isServerList, printRecordValue } from "../../../compiler/record/value.ts";
+import { defaultOf, isAddress } from "../../../compiler/record/value.ts";
 import type { Targets } from "../../../compiler/targets/target.ts";
 import { groupBy } from "../../../support/group-by.ts";
-import { Secret } from "../../../support/secret.ts";
-import { daemonRecord } from "../daemon-record.ts";
-import { createNodeFiles, storeOf } from "../files/node-files.ts";
-import { readDaemons } from "../read-daemons.ts";
-
-/** A mask has blanks and parentheses, which would change how a script is parsed. This word replaces it. */
-const masked = "masked7f3c9a1e";
-
-const unknown = Secret.missing("value in the snapshot");
+import { memoize, memoizeByText } from "../../../support/memoize.ts";
+import { inferRoles } from "../../compat/hosts/stores/snapshot-roles.ts";
+import { unknown } from "./snapshot-masks.ts";
+import { readNodes, type SavedNode } from "./snapshot-services.ts";
 
 /**
- * `cluster` supplies only what a snapshot doesn't state: the names of roles, the daemons of services whose files can't be read,
- * and the nodes that aren't `selected`, which the snapshot lacks. The settings of unreadable services and of unselected nodes are
- * unknown.
+ * `cluster` supplies only what a snapshot doesn't state: the nodes that aren't `selected` or that a partial snapshot lacks, and
+ * the names of the settings in files that can't be read. The values of those settings are unknown.
  */
 export function recoverRecord(
   entries: readonly Entry[],
@@ -33,117 +26,92 @@ export function recoverRecord(
   selected: ReadonlySet<string> | undefined,
   targets: Targets,
 ): ClusterRecord {
-  const current = recordOf(cluster);
-  const known = new Map(current.nodes.flatMap(({ services }) => services.map((each) => [each.name, each])));
-  const read = Array.from(groupBy(entries, ({ host }) => host.name).values(), (nodeEntries) =>
-    readNode(nodeEntries, known, targets),
-  );
-  const nodes = nameEnsembles(withCurrentRoles(cluster, { cluster: cluster.name, nodes: read }).nodes);
-  const others = current.nodes
-    .filter(({ name }) => selected?.has(name) === false && !nodes.some((node) => node.name === name))
-    .map((node) => ({
-      ...node,
-      services: node.services.flatMap((service) => describeUnselected(service, node, nodes, targets)),
-    }));
-  return { cluster: current.cluster, nodes: [...nodes, ...others] };
+  const { hasRoles, isPartial } = survey(entries);
+  const saved = readOnce(entries)(targets, hasRoles ? "[]" : listPrograms(cluster));
+  const read = saved.some(({ unread }) => unread.length > 0) ? withUnread(saved, cluster, targets) : saved;
+  const nodes = hasRoles ? read : inferRoles(read, cluster);
+  const isOmitted = (name: string): boolean => isPartial || selected?.has(name) === false;
+  const others = isPartial || selected !== undefined ? describeOmitted(nodes, cluster, isOmitted) : [];
+  return { cluster: cluster.name, nodes: [...nodes, ...others] };
 }
 
-function readNode(
-  entries: readonly [Entry, ...Entry[]],
-  known: ReadonlyMap<string, ServiceRecord>,
-  targets: Targets,
-): NodeRecord {
-  const { name, address } = entries[0].host;
-  const releases = new Map(entries.filter(({ kind }) => kind === "service").map((each) => [each.name, each.details]));
-  const files = entries.flatMap(({ kind, name: path, content }) =>
-    kind === "file" || kind === "link" ? { kind, path: unescapeText(path), content: replaceMasks(content) } : [],
+// The editor passes the same entries after every keystroke.
+const survey = memoize((entries: readonly Entry[]) => ({
+  hasRoles: entries.every(({ kind, content }) => kind !== "service" || content !== ""),
+  isPartial: entries.some(({ kind }) => kind === "partial"),
+}));
+
+const readOnce = memoize((entries: readonly Entry[]) =>
+  memoizeByText((targets: Targets, programs) =>
+    readNodes(entries, targets, new Map(JSON.parse(programs) as [string, string][])),
+  ),
+);
+
+/** The daemon of each service, as JSON. */
+function listPrograms({ roles }: Cluster): string {
+  const programs = membersOf(roles).map((member) => [layoutOf(member)?.service.name, member.role.target.name] as const);
+  return JSON.stringify([...new Map(programs)]);
+}
+
+/** Adds the services whose files can't be read. The cluster file's service of the same name has the names of their settings. */
+function withUnread(nodes: readonly SavedNode[], cluster: Cluster, { daemons }: Targets): readonly NodeRecord[] {
+  const current = recordOf(cluster).nodes.flatMap(({ name, services }) =>
+    services.flatMap((service) => [[service.name, service] as const, [`${service.name} ${name}`, service] as const]),
   );
-  // A custom framework can have the same files as the built-in one that it was copied from. The first daemon that fits wins, so
-  // those of the cluster file come first. A `Map` keeps the position at which a key was first inserted.
-  const programs = new Set([...releases.keys()].map((service) => known.get(service)?.program));
-  const likeliest = new Map([...[...targets.daemons].filter(([program]) => programs.has(program)), ...targets.daemons]);
-  const daemons = readDaemons(createNodeFiles(storeOf(files)), { ...targets, daemons: likeliest }, (_, service) =>
-    releases.get(service),
-  );
-  const services = [...releases].flatMap(([service, release]) => {
-    // A custom target can keep all options in a format that has no reader.
-    const daemon = daemons.find((each) => each.service === service && each.options.size > 0);
-    if (daemon !== undefined) return forgetMasked(daemonRecord(daemon, release, address));
-    // The cluster file's service of that name stands in. Its role is left to `withCurrentRoles`, as for the services that were
-    // read.
-    const namesake = known.get(service);
-    return namesake === undefined ? [] : { ...forgetSettings(namesake, targets), role: undefined, release };
+  const namesakes = new Map(current);
+  return nodes.map(({ unread, ...node }) => {
+    const services = unread.flatMap((facts) => {
+      const namesake = namesakes.get(`${facts.name} ${node.name}`) ?? namesakes.get(facts.name);
+      const target = daemons.get(facts.program ?? namesake?.program ?? "");
+      if (target === undefined) return [];
+      // An absent option would have its default.
+      const version = facts.release ?? target.defaultRelease;
+      const defaults = [...target.options.keys()].filter((name) => defaultOf(target, version, name) !== undefined);
+      return { program: target.name, instance: namesake?.instance, ...facts, ...forgetSettings(namesake, defaults) };
+    });
+    return { ...node, services: [...node.services, ...services] };
   });
-  return { name, address, services };
 }
 
-function replaceMasks(content: string): string {
-  // The credentials in a URL are a user and a password.
-  return content.replaceAll(/(:\/\/)?\(secret[^)]*\)(@)?/g, (_, start = "", end = "") =>
-    start && end ? `${start}${masked}:${masked}${end}` : `${start}${masked}${end}`,
-  );
+/** Makes the service's settings unknown, and also the options in `more`. */
+function forgetSettings(
+  service: ServiceRecord | undefined,
+  more: readonly string[] = [],
+): Pick<ServiceRecord, "options" | "environment" | "jvm"> {
+  const { options = {}, environment = {}, jvm = [] } = service ?? {};
+  const forget = (names: readonly string[]) => Object.fromEntries(names.map((name) => [name, unknown]));
+  return {
+    options: forget([...Object.keys(options), ...more]),
+    environment: forget(Object.keys(environment)),
+    jvm: jvm.map(() => unknown),
+  };
 }
 
-function forgetMasked(service: ServiceRecord): ServiceRecord {
-  // A path in ZooKeeper is known even if the credentials before it aren't.
-  const isMasked = (value: RecordValue): boolean =>
-    printRecordValue(isServerList(value) ? { ...value, login: undefined } : value).includes(masked);
-  const options = Object.entries(service.options).map(
-    ([name, value]) => [name, isMasked(value) ? unknown : value] as const,
-  );
-  return { ...service, options: Object.fromEntries(options) };
-}
-
-/** An absent option would have its default, so each one is marked as unknown. */
-function forgetSettings({ name, program, role, instance }: ServiceRecord, { daemons }: Targets): ServiceRecord {
-  const options = Array.from(daemons.get(program)?.options.keys() ?? [], (option) => [option, unknown] as const);
-  return { name, program, role, instance, options: Object.fromEntries(options), environment: {}, jvm: [] };
-}
-
-/** The other servers list the ID of an unselected server. If they don't list its host, the server is new. */
-function describeUnselected(
-  service: ServiceRecord,
-  { name, address = name }: NodeRecord,
+/** The other servers list the ID of an omitted server. If they don't list its host, the server is new. */
+function describeOmitted(
   nodes: readonly NodeRecord[],
-  targets: Targets,
-): readonly ServiceRecord[] {
-  const peers = nodes.flatMap(({ services }) => services.filter(({ role }) => role === service.role));
-  const servers = peers.flatMap(listPeers);
-  const id = servers.find(({ host }) => host === address)?.id;
-  return servers.length > 0 && id === undefined ? [] : [{ ...forgetSettings(service, targets), id }];
-}
-
-function listPeers({ options }: ServiceRecord): readonly { id: number | undefined; host: string; ports: string }[] {
-  return Object.entries(options).flatMap(([key, value]) =>
-    isAddress(value) ? { ...value, id: parseServerId(key) } : [],
+  cluster: Cluster,
+  isOmitted: (node: string) => boolean,
+): readonly NodeRecord[] {
+  const present = new Set(nodes.flatMap(({ name, address }) => [name, address ?? name]));
+  const servers = nodes.flatMap(({ services }) =>
+    services.flatMap(({ program, role, options }) =>
+      Object.entries(options).flatMap(([key, value]) =>
+        isAddress(value) ? { ensemble: `${program} ${role}`, host: value.host, id: parseServerId(key) } : [],
+      ),
+    ),
   );
-}
-
-/**
- * Servers with the same list of servers are one ensemble. It gets the name that most of them have, unless that name is taken. An
- * ensemble without a name was removed from the cluster file, and is named after its first server: "at z1:2181", which messages
- * print after the word "ensemble".
- */
-function nameEnsembles(nodes: readonly NodeRecord[]): readonly NodeRecord[] {
-  const servers = nodes.flatMap(({ name: node, services }) =>
-    services.filter(({ id }) => id !== undefined).map((service) => ({ node, service })),
-  );
-  // A standalone server has no list.
-  const ensembles = groupBy(servers, ({ service }) =>
-    listPeers(service).length === 0 ? service : JSON.stringify(listPeers(service)),
-  );
-  const names = new Map<ServiceRecord, string>();
-  for (const members of ensembles.values()) {
-    const taken = new Set(names.values());
-    const roles = members.flatMap(({ service: { role } }) => (role === undefined || taken.has(role) ? [] : role));
-    const [commonest] = [...groupBy(roles, (role) => role).values()].sort((left, right) => right.length - left.length);
-    const [{ node, service: first }] = members;
-    const port = first.options["clientPort"] ?? first.options["secureClientPort"];
-    const name = commonest?.[0] ?? `at ${node}${port === undefined ? "" : `:${printRecordValue(port)}`}`;
-    for (const { service } of members) names.set(service, name);
-  }
-  return nodes.map((node) => ({
-    ...node,
-    services: node.services.map((service) => ({ ...service, role: names.get(service) ?? service.role })),
-  }));
+  const lists = groupBy(servers, ({ ensemble }) => ensemble);
+  return recordOf(cluster)
+    .nodes.filter(({ name, address = name }) => isOmitted(name) && !present.has(name) && !present.has(address))
+    .map((node) => {
+      const services = node.services.flatMap((service) => {
+        const { name, program, role, instance } = service;
+        const list = lists.get(`${program} ${role}`);
+        const id = list?.find(({ host }) => host === (node.address ?? node.name))?.id;
+        if (list !== undefined && id === undefined) return [];
+        return { name, program, role, instance, id, ...forgetSettings(service) };
+      });
+      return { ...node, services };
+    });
 }

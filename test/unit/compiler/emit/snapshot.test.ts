@@ -1,7 +1,7 @@
 // The text of a snapshot.
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { isSameSnapshot, printSnapshot } from "../../../../src/compiler/emit/snapshot.ts";
+import { printSnapshot } from "../../../../src/compiler/emit/snapshot.ts";
 import { snapshotDifference } from "../../../../src/compiler/emit/snapshot-diff.ts";
 import { generate } from "../../../../src/compiler/generate/generate.ts";
 import type { ClusterTrees, NodeTree, TreeFile } from "../../../../src/compiler/generate/tree.ts";
@@ -21,7 +21,7 @@ function treesOf(nodes: readonly Node[]): ClusterTrees {
   const trees = nodes.map((node) => ({
     ...node,
     os: "debian12",
-    releases: {},
+    record: { services: [] },
     files: node.files.map((file) => ({ ...defaults, ...file })),
   }));
   return { cluster: "c", nodeNames: nodes.map(({ node }) => node), nodes: () => trees as unknown as NodeTree[] };
@@ -258,12 +258,10 @@ client operators at 10.9.0.0/24 { uses = [main, masters, agents, marathon, tasks
     expect(snapshotDifference("s", ...texts)).toMatch(/^a\d+: added node at /);
   });
 
-  test("a snapshot that names the agents in every heading is up to date", async () => {
+  test("a snapshot that names the agents in every heading has the same nodes", async () => {
     const text = await printed(fleet("1..200"));
     const old = text.replaceAll(/\{\{mesos-(?:agent|slave)\}\}/g, "a[1..200]");
     expect(old).not.toBe(text);
-    expect(isSameSnapshot(old, text)).toBe(true);
-    expect(isSameSnapshot(old.replace("on a[1..200],", "on a[1..199],"), text)).toBe(false);
     expect(snapshotDifference("s", old, await printed(fleet("1..201")))).toMatch(/^a201: added node at /);
   });
 });
@@ -300,11 +298,11 @@ framework marathon on m[1..2]`;
     }
   });
 
-  test("is ignored in a comparison, unlike the nodes of each file", async () => {
+  test("adds no changes to a comparison, unlike the nodes of each file", async () => {
     const text = await printed(example);
     const [head, ...sections] = text.split(/(?=\non )/);
     const reversed = head + sections.toReversed().join("");
-    expect(snapshotDifference("s", reversed, text)).toBe("");
+    expect(snapshotDifference("s", reversed, text)).toMatch(/^s was edited/);
     expect(snapshotDifference("s", reversed, await printed(example.replace("on m[1..2]", "on m*")))).toMatch(
       /^marathon: added on m3/,
     );
@@ -415,6 +413,30 @@ describe("the difference between two snapshots", () => {
     ]);
   });
 
+  test("names the facts that no file has", async () => {
+    const cluster = (ensemble: string, clients: string): Promise<string> =>
+      snapshot({
+        source: {
+          text: `cluster c { os = debian12 }
+node m[1..3] at 10.0.0.[1..3]
+ensemble main on m*
+ensemble ${ensemble} { servers = ["10.0.1.1:2181"] }
+masters on m* { zk = main/mesos }
+framework marathon on m1 { zk = ${ensemble}/marathon }
+${clients}`,
+        },
+      });
+    const before = await cluster("shared", "client kafka { zk = main/kafka }\nclient old { zk = main/old }");
+    const after = await cluster("other", "client kafka { zk = main/events }\nclient app { zk = main/app }");
+    expect(linesBetween(before.replace("role: main", "role: old"), after)).toEqual([
+      "marathon: changed external ensemble in zk from shared to other on m1",
+      "zookeeper: changed role from old to main on m[1..3]",
+      "client kafka: changed path from /kafka to /events",
+      "client old: removed, with path /old in ensemble main",
+      "client app: added, with path /app in ensemble main",
+    ]);
+  });
+
   test("shows only the name of a renamed cluster, and lists the nodes if the snapshot is empty", async () => {
     const text = await servers("");
     expect(linesBetween(text.replace("cluster c", "cluster old"), text)).toEqual(["renamed cluster", "- old", "+ c"]);
@@ -447,7 +469,7 @@ describe("the difference between two snapshots", () => {
         const before = lines.toSpliced(index, 1, ...edited).join("\n");
         if (before !== text)
           expect(snapshotDifference("c.snap", before, text), line).toMatch(
-            /^[+-](?![+-]{2} )|: added|: changed (?:address |version )?from/m,
+            /^[+-](?![+-]{2} )|: added|: changed (?:\w+ )?from/m,
           );
       }
     }
