@@ -6,7 +6,6 @@ export const untestable: Readonly<Record<string, string>> = {
     "It needs Helm and a chart. A test checks manifests on standard input.",
   "docs/containers.md#check-kubernetes-manifests: kustomize build":
     "It needs Kustomize. A test checks manifests on standard input.",
-  "docs/pipelines.md#check-pull-requests: gh pr comment": "It needs a pull request on GitHub.",
   "docs/mesos/operate.md#upgrade-mesos-and-its-frameworks: install='yum":
     "It needs a Red Hat host, and a repository with Mesos.",
   "docs/reference/performance.md#run-the-benchmark: npm run bench":

@@ -211,3 +211,8 @@ export function isSnapshot(text: string): boolean {
 export function clusterOfSnapshot(text: string): string | undefined {
   return text.startsWith(title) ? text.slice(title.length).split("\n", 1)[0] : undefined;
 }
+
+/** Whether `--node` has left out some nodes. */
+export function isPartialSnapshot(text: string): boolean {
+  return text.includes("\npartial snapshot\n");
+}

@@ -9,6 +9,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { temporaryFolder } from "../../helpers/folder.ts";
 import { follow, shellIn } from "../../helpers/manual.ts";
 import { lacks } from "../../helpers/needs.ts";
+import { runPullRequestJob } from "../../helpers/pull-request-job.ts";
 
 const cluster = `cluster prod { os = debian12 }
 
@@ -100,35 +101,14 @@ async function serveNotes() {
   return { requests, url: `http://127.0.0.1:${(server.address() as AddressInfo).port}` };
 }
 
-test.skipIf(lacks("git", "curl"))("the jobs for a pull request check it, and post its plan", async () => {
+test.skipIf(lacks("curl"))("GitLab's job posts the plan as a note", async () => {
   const { requests, url } = await serveNotes();
-  const { shell, read } = project(
-    { "cluster.mesos": cluster },
-    {
-      GITHUB_BASE_REF: "main",
-      CI_MERGE_REQUEST_TARGET_BRANCH_NAME: "main",
-      CI_API_V4_URL: url,
-      CI_PROJECT_ID: "7",
-      CI_MERGE_REQUEST_IID: "12",
-      PLAN_TOKEN: "token",
-      no_proxy: "127.0.0.1",
-    },
+  const body = "## `prod.mesos`\n\na = b & c\n";
+  const { shell } = project(
+    { "plan.md": body },
+    { CI_API_V4_URL: url, CI_PROJECT_ID: "7", CI_MERGE_REQUEST_IID: "12", PLAN_TOKEN: "token", no_proxy: "127.0.0.1" },
   );
-  const propose = `set -e; git init --quiet --initial-branch main; git remote add origin .
-commit() { git add .; git -c user.name=A -c user.email=a@lab.test -c commit.gpgsign=false commit --quiet --message "$1"; }
-commit First; git fetch --quiet; git switch --quiet --create change
-sed -i 's/on zk\\*/& { maxClientCnxns = 100 }/' cluster.mesos; commit Second`;
-  expect(await shell(propose)).toMatchObject({ exit: 0 });
-  await follow("docs/pipelines.md#check-pull-requests: mesosc fmt", shell);
-  await follow("docs/pipelines.md#check-pull-requests: mesosc check", shell);
-  await follow('docs/pipelines.md#check-pull-requests: mesosc plan cluster.mesos --since "origin', shell);
-  const plan = read("plan.md");
-  expect(plan).toContain("maxClientCnxns");
-
-  await follow("docs/pipelines.md#check-pull-requests: git fetch", shell);
-  await follow("docs/pipelines.md#check-pull-requests: mesosc plan cluster.mesos --since FETCH_HEAD", shell);
   await follow("docs/pipelines.md#check-pull-requests: curl", shell);
-  const body = expect.stringContaining("maxClientCnxns");
   expect(requests).toEqual([{ url: "/projects/7/merge_requests/12/notes", token: "token", body }]);
 });
 
@@ -140,35 +120,32 @@ test.skipIf(lacks("git"))("pull requests pass after an import, although the stat
     [`nodes/zk${id}/etc/zookeeper/conf/zoo.cfg`, zooCfg],
     [`nodes/zk${id}/var/lib/zookeeper/myid`, `${id}\n`],
   ]);
-  const { shell, read } = project(Object.fromEntries(hosts), { GITHUB_BASE_REF: "main" });
+  const { folder, shell } = project(Object.fromEntries(hosts));
   const commit =
     "git add .; git -c user.name=A -c user.email=a@lab.test -c commit.gpgsign=false commit --quiet -m Edit";
   const start = `set -e; mesosc import nodes/ -o cluster.mesos || grep TODO cluster.mesos; rm -r nodes; test -s out.deployed
-git init --quiet --initial-branch main; git remote add origin .; ${commit}`;
+mesosc compile . --format snapshot; git init --quiet --initial-branch main; ${commit}`;
   expect(await shell(start)).toMatchObject({ exit: 0 });
 
   /** Merges the previous pull request, and proposes an edit. The deployment in between commits nothing. */
   async function propose(edit: string): Promise<void> {
-    const script = `set -e; rm -f plan.md; git switch --quiet -C main; git fetch --quiet; git switch --quiet -C change
-sed -i '${edit}' cluster.mesos; mesosc fmt; ${commit}`;
+    const script = `set -e; git switch --quiet -C main; git switch --quiet -C change
+sed -i '${edit}' cluster.mesos; mesosc fmt; mesosc compile . --format snapshot || true; ${commit}`;
     expect(await shell(script)).toMatchObject({ exit: 0 });
   }
-  async function runJob(): Promise<string> {
-    await follow("docs/pipelines.md#check-pull-requests: mesosc fmt", shell);
-    const report = await follow("docs/pipelines.md#check-pull-requests: mesosc check --strict --format github", shell);
-    await follow('docs/pipelines.md#check-pull-requests: mesosc plan cluster.mesos --since "origin', shell);
-    return report;
-  }
+  const runJob = () => runPullRequestJob(folder, { clusterFiles: ["cluster.mesos"] });
   const notice = /^::notice .*state-moved.*compared with the deployed state \(out\.deployed\).*mesosc apply/m;
 
   await propose('s|^ensemble .*{$|&\\n  dataDir = "/data/zookeeper"|');
-  expect(await runJob()).toMatch(notice);
-  expect(read("plan.md")).toContain("dataDir");
+  const first = await runJob();
+  expect(first).toMatchObject({ passed: true, log: expect.stringMatching(notice) });
+  expect(first.comments[0]).toContain("dataDir");
 
   await propose("s|^ensemble .*{$|&\\n  maxClientCnxns = 100|");
-  expect(await runJob()).toMatch(notice);
-  expect(read("plan.md")).toContain("maxClientCnxns");
-  expect(read("plan.md")).not.toContain("dataDir");
+  const second = await runJob();
+  expect(second).toMatchObject({ passed: true, log: expect.stringMatching(notice) });
+  expect(second.comments[0]).toContain("maxClientCnxns");
+  expect(second.comments[0]).not.toContain("dataDir");
 
   await propose("s|^ensemble .*{$|&\\n  ids = { zk1: 3, zk2: 2, zk3: 1 }|");
   expect(await shell("mesosc check --strict .")).toMatchObject({

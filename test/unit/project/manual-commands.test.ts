@@ -6,6 +6,7 @@ import { expect, test } from "vitest";
 import { manualPages } from "../../helpers/doc-pages.ts";
 import { runByCi, testSuites, untestable } from "../../helpers/manual-exceptions.ts";
 import { commandsIn, follow, select, shellIn, type Command } from "../../helpers/manual.ts";
+import { stepsOfJob } from "../../helpers/pull-request-job.ts";
 
 const root = join(import.meta.dirname, "../../..");
 const read = (file: string): string => readFileSync(join(root, file), "utf8");
@@ -24,7 +25,10 @@ const followed = otherFiles.flatMap((file) => selectorsIn(read(file)));
 const listed = [...Object.keys(untestable), ...runByCi];
 
 const selectAll = (selectors: readonly string[]): Command[] => selectors.flatMap((each) => select(each, commands));
-const tested = new Set([...commands.filter(({ isExample }) => isExample), ...selectAll(followed)]);
+// pull-request-job.test.ts runs these as whole jobs.
+const jobSteps = new Set([...stepsOfJob("github"), ...stepsOfJob("gitlab")].map(({ run }) => run.trim()));
+const inJobs = select("docs/pipelines.md#check-pull-requests", commands).filter(({ text }) => jobSteps.has(text));
+const tested = new Set([...commands.filter(({ isExample }) => isExample), ...selectAll(followed), ...inJobs]);
 const names = (some: readonly Command[]): string[] => some.map(({ section, text }) => `${section}: ${text}`);
 
 function suiteOf({ text }: Command): string | undefined {

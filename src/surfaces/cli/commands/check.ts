@@ -7,12 +7,12 @@ import { countDiagnostics } from "../../../compiler/diagnostics/count.ts";
 import { formats } from "../../../compiler/diagnostics/formats.generated.ts";
 import { memoize } from "../../../support/memoize.ts";
 import type { Source, Span } from "../../../compiler/text/source.ts";
-import type { Analysis } from "../../../compiler/analysis.ts";
 import { escapeControls } from "../../../compiler/diagnostics/escape-controls.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { keepVerifiedFixes, listDiagnostics } from "../../../compiler/workspace/verify-fixes.ts";
 import { realDisk } from "../../../compiler/workspace/real-disk.ts";
 import { alreadyRead, analyzeFiles } from "../analyze-files.ts";
+import { sourceTest, withoutIncludedFiles } from "../included-files.ts";
 import { withExamples, withSection, type CliCommand, type Call } from "../command.ts";
 import { checkOperands, daemonOperands, type CheckOperands } from "../check-operands.ts";
 import { UsageError, type CliContext, type ExitCode } from "../../../compiler/cli-context.ts";
@@ -141,28 +141,6 @@ async function checkClusterFiles(
   }
   const analyses = await analyzeFiles(cli, clusterFiles, flags, { disk, comparisonOf: defaultComparison(cli, flags) });
   return { analyses, fixed: shouldFix ? [] : undefined };
-}
-
-/** Returns a test of whether a file is part of one of the clusters, under any of its names. */
-function sourceTest(analyses: readonly Analysis[], folder: string): (file: string) => boolean {
-  const paths = new Set(analyses.flatMap(({ sources }) => sources.map(({ uri }) => realPath(uri, folder))));
-  return (file) => paths.has(realPath(file, folder));
-}
-
-function realPath(file: string, folder: string): string {
-  return realDisk.identity(resolve(folder, file));
-}
-
-/**
- * A glob also matches the files that a cluster file includes. Those aren't complete clusters, so their own analyses are dropped.
- * The exception is the base that another cluster amends.
- */
-function withoutIncludedFiles(analyses: readonly Analysis[], folder: string): Analysis[] {
-  const path = (source: Source) => realPath(source.uri, folder);
-  const includedPaths = new Set(analyses.flatMap(({ sources: [, ...included] }) => included.map(path)));
-  for (const { inheritance } of analyses)
-    if (inheritance?.base !== undefined) includedPaths.delete(path(inheritance.base.source));
-  return analyses.filter(({ sources: [main] }) => main === undefined || !includedPaths.has(path(main)));
 }
 
 async function printResults(cli: CliContext, results: CheckResults, format: string, call: Call): Promise<void> {

@@ -1,7 +1,9 @@
 // `mesosc compile`: writes every node's files, or prints a diff against the existing ones.
+import { resolve } from "node:path";
 import type { Comparison } from "../../../compiler/analysis.ts";
 import { escapeControls } from "../../../compiler/diagnostics/escape-controls.ts";
 import { generate } from "../../../compiler/generate/generate.ts";
+import { realDisk } from "../../../compiler/workspace/real-disk.ts";
 import { analyzeFile } from "../analyze-files.ts";
 import { printDiagnostics } from "../../../compiler/output/print-diagnostics.ts";
 import { clusterFileHelp, onlyClusterFile } from "../input-files.ts";
@@ -29,7 +31,7 @@ export const compile: CliCommand = {
   summary: "Generate each node's configuration files and services.",
   configure(command) {
     command
-      .argument("[file]", clusterFileHelp)
+      .argument("[file]", `${clusterFileHelp}; for snapshots, also a directory`)
       .option(
         "-o, --output <path>",
         "output directory (default: out/ next to the cluster file), or the file of a snapshot (default: standard output)",
@@ -46,6 +48,8 @@ export const compile: CliCommand = {
       "mesosc compile cluster.mesos -o out/ --format tar": "write an archive per node instead of a tree",
       "mesosc compile --format snapshot -o cluster.snap": "write one text file without secrets, for code review",
       "mesosc compile --format snapshot -o cluster.snap --check": "compare with the snapshot",
+      "mesosc compile . --format snapshot": "update NAME.snap for each NAME.mesos in a directory",
+      "mesosc compile . --format snapshot --check": "compare all clusters with their snapshots",
       "mesosc compile cluster.mesos -o out/ -D version=1.11.0": "override `let version`",
     });
   },
@@ -61,6 +65,8 @@ const loadPlaybookCompiler = async () =>
   (await import("../../../operations/output/compile-playbook.ts")).compilePlaybook;
 
 async function run(cli: CliContext, { operands: [file], flags }: Call): Promise<ExitCode> {
+  if (file !== undefined && flags["format"] === "snapshot" && realDisk.kind(resolve(cli.folder, file)) === "folder")
+    return (await import("../output/snapshot-directory.ts")).compileSnapshots(cli, file, flags);
   if (isSnapshotRequested(cli, flags)) return compileSnapshot(cli, file ?? onlyClusterFile(cli.folder), flags);
   rejectPartialPlaybook(flags);
   const force = flags["force"] === true;
