@@ -5,6 +5,7 @@
 import { memoize } from "../../support/memoize.ts";
 import { isIPv6 } from "../catalog/ip-address.ts";
 import { clientAccess } from "../model/clients/client-access.ts";
+import { aliasedServers } from "../model/clients/zk-state.ts";
 import type { Cluster, Role } from "../model/cluster.ts";
 import { accessFiles, accessParts } from "./access-parts.ts";
 import type { ClientRecord, ServiceRecord } from "./record.ts";
@@ -19,7 +20,7 @@ export const clientRecords = memoize((cluster: Cluster): readonly ClientRecord[]
       name,
       product: product?.name === name ? undefined : product?.name,
       ensemble: zk.ensemble,
-      aliasOf: access.ensemble.aliasOf,
+      aliasedServers: aliasedServers(access.ensemble, cluster),
       servers: access.servers.map(({ host, port }) => `${isIPv6(host) ? `[${host}]` : host}:${port}`),
       path: zk.path,
       tls: access.tls,

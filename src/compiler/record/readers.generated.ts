@@ -54,7 +54,7 @@ const readClientRecord = fields.objectOf({
   name: fields.requiredString,
   product: fields.optional(fields.readString),
   ensemble: fields.requiredString,
-  aliasOf: fields.optional(fields.readString),
+  aliasedServers: fields.optional(fields.listOf(fields.readString)),
   servers: fields.listOf(fields.readString),
   path: fields.readString,
   tls: fields.readBoolean,
@@ -87,6 +87,7 @@ export const readServiceRecord = fields.objectOf({
   clients: fields.optional(fields.listOf(readClientRecord)),
   access: fields.optional(fields.mapOf(fields.mapOf(readRecordText))),
   ensembles: fields.optional(fields.mapOf(fields.readString)),
+  aliasedServers: fields.optional(fields.listOf(fields.readString)),
   joined: fields.optional(fields.readInteger),
 });
 

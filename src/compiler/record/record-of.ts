@@ -2,7 +2,7 @@
 //
 // The record of a ZooKeeper server has `{ name: "zookeeper", id: 1, options: { tickTime: "2000", … }, … }`. A member is one role
 // on one node, and its layout is the data on its packaging.
-import { ensemblesAt, originalName, serverAddress } from "../model/clients/zk-state.ts";
+import { aliasedServers, ensemblesAt, originalName, serverAddress } from "../model/clients/zk-state.ts";
 import { zkUses } from "../model/clients/zk-uses.ts";
 import { featureOf, membersOn, type Cluster, type Member, type Node } from "../model/cluster.ts";
 import { environmentOf } from "../model/java/java-environment.ts";
@@ -50,13 +50,19 @@ export function nodeRecord(cluster: Cluster, node: Node): NodeRecord {
 }
 
 function withEnsembles(service: ServiceRecord, member: Member, cluster: Cluster): ServiceRecord {
-  const names = zkUses(member.role).flatMap(({ key, purpose, servers = [], members }) => {
+  const uses = zkUses(member.role).flatMap(({ key, purpose, servers = [], members }) => {
     if (purpose !== "state" || !members.includes(member)) return [];
     const declared = servers.flatMap(({ host, port }) => ensemblesAt(cluster, serverAddress(cluster, host, port)));
     if (servers.length === 0 || declared.some(({ external }) => !external)) return [];
-    return [[key, declared.map(originalName)[0] ?? ""] as const];
+    return [{ key, ensemble: declared[0] }];
   });
-  return names.length === 0 ? service : { ...service, ensembles: Object.fromEntries(names) };
+  if (uses.length === 0) return service;
+  const ensembles = Object.fromEntries(uses.map(({ key, ensemble }) => [key, ensemble ? originalName(ensemble) : ""]));
+  // The servers of a managed ensemble have their own records.
+  const alias = uses
+    .flatMap(({ ensemble }) => ensemble ?? [])
+    .find(({ aliasOf }) => cluster.ensembles.some(({ name, external }) => external && name === aliasOf));
+  return { ...service, ensembles, ...(alias && { aliasedServers: aliasedServers(alias, cluster) }) };
 }
 
 /** Undefined if the packaging has no layout for the version, which is reported as an error. */

@@ -121,6 +121,8 @@ export interface ServiceRecord {
    * the name for such addresses. The name is empty if they aren't declared. It is not a setting, and earlier records lack it.
    */
   readonly ensembles?: Readonly<Record<string, string>> | undefined;
+  /** The servers of that ensemble, if it is external and the option lists an alias. Like `ensembles`, it is not a setting. */
+  readonly aliasedServers?: readonly string[] | undefined;
   /** Only in the state file: 1 for the first server that joined a running ensemble, 2 for the next, and so on. */
   readonly joined?: number | undefined;
 }
@@ -136,8 +138,8 @@ export interface ClientRecord {
   readonly product?: string | undefined;
   /** @minLength 1 */
   readonly ensemble: string;
-  /** The original, if `ensemble` is an alias. Earlier records lack it. */
-  readonly aliasOf?: string | undefined;
+  /** The servers of the original, if `ensemble` is an alias. Earlier records lack it. */
+  readonly aliasedServers?: readonly string[] | undefined;
   /** `10.0.0.1:2181` */
   readonly servers: readonly string[];
   readonly path: string;

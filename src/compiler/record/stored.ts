@@ -90,6 +90,7 @@ export function storedService(service: ServiceRecord, digestOf: DigestOf): objec
     access:
       service.access && Object.fromEntries(Object.entries(service.access).map(([file, parts]) => [file, all(parts)])),
     ensembles: service.ensembles,
+    aliasedServers: service.aliasedServers,
     joined: service.joined,
   } satisfies Record<keyof ServiceRecord, unknown>;
 }

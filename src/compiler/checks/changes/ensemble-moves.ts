@@ -39,7 +39,7 @@ export function keepsEnsemble(
   previous: ClusterRecord,
 ): boolean | undefined {
   if (from.servers.join() === to.servers.join()) return true;
-  const [oldAddresses, newAddresses] = [addressesIn(from, cluster), addressesIn(to, cluster)];
+  const [oldAddresses, newAddresses] = [previousAddresses(from, cluster, previous), addressesIn(to, cluster)];
   if (isSameEnsemble(previousEnsemble(from, cluster, previous), ensembleAt(cluster, newAddresses))) return true;
   const { managed } = previousNames(cluster)(previous);
   const wasKnown = oldAddresses.some((address) => managed.has(address) || ensemblesAt(cluster, address).length > 0);
@@ -60,7 +60,7 @@ export function isDeclaredServer(node: NodeRecord, service: ServiceRecord, clust
 }
 
 function previousEnsemble(list: ClientList, cluster: Cluster, previous: ClusterRecord): EnsembleAddresses {
-  const addresses = addressesIn(list, cluster);
+  const addresses = previousAddresses(list, cluster, previous);
   const { names, remaining } = previousNames(cluster)(previous);
   const name = addresses.map((address) => names.get(address)).find((each) => remaining.has(each));
   const current = name === undefined ? [] : addressesOf(cluster, name);
@@ -79,6 +79,12 @@ function previousEnsemble(list: ClientList, cluster: Cluster, previous: ClusterR
   return ensembleAt(cluster, [...current, ...staying]);
 }
 
+/** The addresses of an alias also stand for the servers that its original had. */
+function previousAddresses(list: ClientList, cluster: Cluster, previous: ClusterRecord): readonly string[] {
+  const { originals } = previousNames(cluster)(previous);
+  return addressesIn(list, cluster).flatMap((address) => [address, ...(originals.get(address) ?? [])]);
+}
+
 /** A loopback address also stands for the service's own host. */
 function addressesIn({ servers, host: ownHost }: ClientList, cluster: Cluster): readonly string[] {
   return servers.flatMap((server) => {
@@ -89,7 +95,8 @@ function addressesIn({ servers, host: ownHost }: ClientList, cluster: Cluster): 
 
 /**
  * `names` has the ensemble for each previous address of a ZooKeeper server or an alias, and `managed` has only those of managed
- * servers. `remaining` has the ensembles that are managed before and after the change.
+ * servers. `originals` has the servers behind each address of an alias. `remaining` has the ensembles that are managed
+ * before and after the change.
  */
 const previousNames = memoize((cluster: Cluster) =>
   memoize(({ nodes }: ClusterRecord) => {
@@ -97,22 +104,25 @@ const previousNames = memoize((cluster: Cluster) =>
     const managed = all.flatMap(({ node, service }) =>
       clientAddresses(node, service, cluster).map((address) => [address, service.role] as const),
     );
-    const external = all.flatMap(({ node, service: { ensembles = {}, options } }) =>
+    const external = all.flatMap(({ node, service: { ensembles = {}, options, aliasedServers } }) =>
       Object.entries(ensembles).flatMap(([option, name]) => {
         const value = options[option];
-        const servers = isServerList(value) ? value.servers : [];
-        return addressesIn({ servers, host: node.address ?? node.name }, cluster).map((each) => [each, name] as const);
+        const list = { servers: isServerList(value) ? value.servers : [], host: node.address ?? node.name };
+        return addressesIn(list, cluster).map((address) => ({ address, name, aliasedServers }));
       }),
     );
     const ofClients = all.flatMap(({ service: { clients = [] } }) =>
-      clients.flatMap(({ servers, ensemble, aliasOf = ensemble }) =>
-        addressesIn({ servers, host: "localhost" }, cluster).map((each) => [each, aliasOf] as const),
+      clients.flatMap(({ servers, aliasedServers }) =>
+        aliasedServers === undefined
+          ? []
+          : addressesIn({ servers, host: "localhost" }, cluster).map((address) => ({ address, aliasedServers })),
       ),
     );
     const wereManaged = new Set(managed.map(([, name]) => name));
     const remaining = cluster.ensembles.filter((each) => !each.external && wereManaged.has(each.name));
     return {
-      names: new Map([...ofClients, ...external, ...managed]),
+      names: new Map([...external.map(({ address, name }) => [address, name] as const), ...managed]),
+      originals: new Map([...external, ...ofClients].map(({ address, aliasedServers }) => [address, aliasedServers])),
       managed: new Map(managed),
       remaining: new Set<string | undefined>(remaining.map(({ name }) => name)),
     };
@@ -124,7 +134,12 @@ function clientAddresses(node: NodeRecord, { id, options }: ServiceRecord, clust
   const value = options[serverKey(id)];
   const line = isAddress(value) ? value : undefined;
   const ports = [options["clientPort"] ?? line?.client?.replace(/.*:/, ""), options["secureClientPort"]];
-  const hosts = [node.address ?? node.name, line?.host, options["clientPortAddress"]];
+  const hosts = [
+    node.address ?? node.name,
+    line?.host,
+    options["clientPortAddress"],
+    options["secureClientPortAddress"],
+  ];
   return ports
     .filter((port) => typeof port === "string")
     .flatMap((port) => hosts.flatMap((host) => (typeof host === "string" ? serverAddress(cluster, host, port) : [])));

@@ -81,6 +81,12 @@ export function originalName({ name, aliasOf }: Ensemble): string {
   return aliasOf ?? name;
 }
 
+/** The addresses of an alias's original. Undefined if the ensemble isn't an alias. */
+export function aliasedServers({ aliasOf }: Ensemble, cluster: Cluster): readonly string[] | undefined {
+  const original = cluster.ensembles.find(({ name }) => name === aliasOf);
+  return original?.servers.map(({ clientHost, clientPort }) => serverAddress(cluster, clientHost, clientPort));
+}
+
 const indexOf = memoize((cluster: Cluster) => {
   const all = cluster.ensembles.flatMap((ensemble) =>
     ensemble.servers.map(({ clientHost, clientPort }) => ({

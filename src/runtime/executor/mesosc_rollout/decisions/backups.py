@@ -249,7 +249,8 @@ def is_due_before_removal(cluster: Cluster, host: str, service: str) -> bool:
 
 def _settings(record: Record) -> str:
     """Leaves out the digests of files and secrets, which depend on the checkout."""
-    settings = {name: value for name, value in record.service.items() if name not in ("files", "role", "ensembles")}
+    ignored = ("files", "role", "ensembles", "aliasedServers")
+    settings = {name: value for name, value in record.service.items() if name not in ignored}
     return SECRET.sub("", json.dumps(settings, sort_keys=True))
 
 

@@ -58,7 +58,7 @@ read_client_record = fields.object_of({
     "name": fields.required_string,
     "product": fields.read_string,
     "ensemble": fields.required_string,
-    "aliasOf": fields.read_string,
+    "aliasedServers": fields.list_of(fields.read_string),
     "servers": fields.list_of(fields.read_string),
     "path": fields.read_string,
     "tls": fields.read_boolean,
@@ -91,6 +91,7 @@ read_service_record = fields.object_of({
     "clients": fields.list_of(read_client_record),
     "access": fields.map_of(fields.map_of(read_record_text)),
     "ensembles": fields.map_of(fields.read_string),
+    "aliasedServers": fields.list_of(fields.read_string),
     "joined": fields.read_integer,
 }, required=["name", "program"])
 

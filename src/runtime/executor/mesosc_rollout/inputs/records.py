@@ -187,7 +187,7 @@ def _pairs(left: Record, right: Record) -> list[tuple[str, object, object]]:
     """
     pairs: list[tuple[str, object, object]] = []
     shared = left.service.keys() & right.service.keys()
-    for section in sorted(shared - {"role", "files", "clients", "access", "ensembles", "joined"}):
+    for section in sorted(shared - {"role", "files", "clients", "access", "ensembles", "aliasedServers", "joined"}):
         old, new = left.service[section], right.service[section]
         if not (isinstance(old, dict) and isinstance(new, dict)):
             pairs.append((section, old, new))

@@ -72,6 +72,17 @@ test("replacing all external servers is reported once for all users", () => {
   ]);
 });
 
+test.each([
+  ["the masters", (ensemble: string) => [`masters on z[1..3] { zk = ${ensemble}/mesos }`]],
+  ["a client", (ensemble: string) => ["masters on z[1..3] { zk = main/mesos }", kafka(`${ensemble}/kafka`)]],
+])("an external ensemble is recognized behind the alias of %s", (_, users) => {
+  const before = [external("main", "10.9.0"), alias, ...users("lb")];
+  const otherAlias = alias.replaceAll("10.7", "10.6");
+  expect(found(before, [external("main", "10.9.0"), ...users("main")])).toEqual([]);
+  expect(found(before, [external("main", "10.9.0"), otherAlias, ...users("lb")])).toEqual([]);
+  expect(found(before, [external("main", "10.8.0"), otherAlias, ...users("lb")])).not.toEqual([]);
+});
+
 test("an ensemble that takes the place of a managed one lacks its data", () => {
   const message = (name: string): string =>
     `ensemble ${name} has none of the servers of the earlier ensemble main, whose data stays on 10.0.0.[1..3]`;
