@@ -10,20 +10,25 @@ import { escapeText, unescapeText } from "./snapshot-lines.ts";
 
 export type Facts = ReadonlyMap<string, string>;
 
-export type ServiceFacts = Pick<ServiceRecord, "program" | "role" | "instance" | "packaging" | "ensembles">;
+export type ServiceFacts = Pick<
+  ServiceRecord,
+  "program" | "role" | "instance" | "packaging" | "ensembles" | "aliasedServers"
+>;
 
 const ensembleKey = "external ensemble in ";
 
 /** Stands for an empty name: that of an ensemble that isn't declared, or of a user that is part of a secret. */
 const unnamed = "(unknown)";
 
-export function printServiceFacts({ name, role, program, instance, packaging, ensembles = {} }: ServiceRecord): string {
+export function printServiceFacts(service: ServiceRecord): string {
+  const { name, role, program, instance, packaging, ensembles = {}, aliasedServers } = service;
   return printFacts([
     ["role", role],
     ["daemon", program === name ? undefined : program],
     ["instance", instance],
     ["packaging", packaging],
     ...Object.entries(ensembles).map(([option, ensemble]) => [ensembleKey + option, ensemble || unnamed] as const),
+    ["alias of", aliasedServers?.join()],
   ]);
 }
 
@@ -40,15 +45,16 @@ export function readServiceFacts(name: string, content: string): ServiceFacts | 
     instance: facts.get("instance"),
     packaging: facts.get("packaging"),
     ...(ensembles.length > 0 && { ensembles: Object.fromEntries(ensembles) }),
+    ...(facts.has("alias of") && { aliasedServers: facts.get("alias of")?.split(",") }),
   };
 }
 
 export function printClientFacts(client: ClientRecord): string {
-  const { product, ensemble, aliasOf, path, servers, tls, tlsVersions, user, timeout, maxBuffer } = client;
+  const { product, ensemble, aliasedServers, path, servers, tls, tlsVersions, user, timeout, maxBuffer } = client;
   return printFacts([
     ["product", product],
     ["ensemble", ensemble],
-    ["alias of", aliasOf],
+    ["alias of", aliasedServers?.join()],
     ["path", path],
     ["servers", servers.join()],
     ["tls", tls ? (tlsVersions?.join() ?? "true") : undefined],
@@ -68,7 +74,7 @@ export function readClientFacts(name: string, content: string): ClientRecord {
     name,
     product: facts.get("product"),
     ensemble: facts.get("ensemble") ?? "",
-    aliasOf: facts.get("alias of"),
+    aliasedServers: facts.get("alias of")?.split(","),
     servers: listOf("servers"),
     path: facts.get("path") ?? "",
     tls: tls !== undefined,
