@@ -21,6 +21,7 @@ const parts = {
   size: measureOutputSize,
   editor: measureEditor,
   plan: measurePlan,
+  since: measureSince,
   large: measureLargeCluster,
   baseline: measureBaseline,
   "ansible-6": () => measureAnsible(6),
@@ -236,6 +237,33 @@ async function measurePlan() {
   const { small, large } = await alternate(3, { small: planOfNetworks(2_000), large: planOfNetworks(20_000) });
   printRow("plan of 20,000 changed client networks", inMilliseconds(large));
   printRatio("  2,000 networks", inMilliseconds(small), medianRatio(large, small), 10);
+}
+
+/** Half of the unrelated files are next to the cluster file, so Git has to list them. */
+async function measureSince() {
+  const repository = join(scratch, "repository");
+  for (let index = 0; index < 30_000; index++) {
+    const directory = index % 2 === 0 ? repository : join(repository, "other", String(index % 300));
+    mkdirSync(directory, { recursive: true });
+    writeFileSync(join(directory, `file${index}`), `file ${index}\n`);
+  }
+  const git = (...words) =>
+    time(["git", "-C", repository, "-c", "user.name=a", "-c", "user.email=a@example.com", "-c", "gc.auto=0", ...words]);
+  git("init");
+  for (const nodes of [6, 1_000]) {
+    const input = writeInput("repository/cluster.mesos", clusterOf(nodes));
+    git("add", ".");
+    git("commit", "--quiet", "--no-gpg-sign", "--message", `${nodes} nodes`);
+    firstCompile(current, input);
+    writeFileSync(input, clusterOf(nodes).replace("agents on r* {", "$&\n  gc_delay = 2d"));
+    const { since, from } = await alternate(11, {
+      since: () => mesosc(current, "plan", input, "--since", "HEAD"),
+      from: () => mesosc(current, "plan", input, "--from", current.out),
+    });
+    printRow(`plan --since, ${nodes.toLocaleString("en")} nodes, 30,000 other files`, inMilliseconds(since));
+    printRatio("  plan --from", inMilliseconds(from), medianRatio(since, from), 1.5);
+  }
+  removed(repository);
 }
 
 function planOfNetworks(count) {

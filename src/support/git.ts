@@ -19,6 +19,16 @@ interface GitOptions {
   readonly input?: string;
   /** Additional environment variables. */
   readonly environment?: NodeJS.ProcessEnv;
+  /** An exit code other than 0 that isn't a failure, such as 1 if a search finds nothing. */
+  readonly allowedStatus?: number;
+}
+
+export interface Repository {
+  /** The Git directory, or a `.git` file that names it. */
+  readonly gitDirectory: string;
+  readonly workTree: string;
+  /** Makes Git ignore the variables that describe the superproject, such as the `GIT_DIR` of a hook. */
+  readonly isSubmodule?: boolean;
 }
 
 /**
@@ -27,17 +37,58 @@ interface GitOptions {
  */
 const settings: readonly string[] = ["-c", "core.fsmonitor=", "-c", "core.hooksPath=/dev/null"];
 
+const withoutSuperproject: NodeJS.ProcessEnv = {
+  GIT_DIR: undefined,
+  GIT_WORK_TREE: undefined,
+  GIT_COMMON_DIR: undefined,
+  GIT_INDEX_FILE: undefined,
+  GIT_OBJECT_DIRECTORY: undefined,
+};
+
 /** The output of a Git command that runs in `directory`. */
 export function runGit(directory: string, words: readonly string[], options: GitOptions = {}): string | GitFailure {
+  const repository = findRepository(directory);
+  return "reason" in repository ? repository : runGitIn(repository, ["-C", resolve(directory), ...words], options);
+}
+
+/** The output of a Git command that runs at the top of the work tree. */
+export function runGitIn(
+  { gitDirectory, workTree, isSubmodule = false }: Repository,
+  words: readonly string[],
+  options: GitOptions = {},
+): string | GitFailure {
+  const environment = { ...(isSubmodule && withoutSuperproject), ...options.environment };
+  const location = [`--git-dir=${gitDirectory}`, `--work-tree=${workTree}`];
+  return spawnGit(workTree, [...location, ...words], { ...options, environment });
+}
+
+/** The repository that contains `directory`. */
+export function findRepository(directory: string): Repository | GitFailure {
   const path = tryTo(() => realpathSync(directory));
   if (path === undefined) return { reason: `cannot open ${directory}` };
   const root = findRoot(path);
-  const repository = pathVariable("GIT_DIR") ?? (root === undefined ? undefined : join(root, ".git"));
-  if (repository === undefined) return { reason: "not a git repository (or any of the parent directories): .git" };
-  // Git checks the repository's owner (`safe.directory`) only without `--git-dir`. This command runs no other program.
-  const workTree = spawnGit(root ?? path, ["rev-parse", "--show-toplevel"], {});
-  if (typeof workTree !== "string") return workTree;
-  return spawnGit(path, [`--git-dir=${repository}`, `--work-tree=${workTree.replace(/\n$/, "")}`, ...words], options);
+  const gitDirectory = pathVariable("GIT_DIR") ?? (root === undefined ? undefined : join(root, ".git"));
+  if (gitDirectory === undefined) return { reason: "not a git repository (or any of the parent directories): .git" };
+  return openRepository(root ?? path, gitDirectory, false);
+}
+
+/** The submodule that is checked out at `directory`, if there is one. */
+export function findSubmodule(directory: string): Repository | undefined {
+  const gitDirectory = join(directory, ".git");
+  const repository = existsSync(gitDirectory) ? openRepository(directory, gitDirectory, true) : undefined;
+  return repository === undefined || "reason" in repository ? undefined : repository;
+}
+
+/** Git checks the repository's owner (`safe.directory`) only without `--git-dir`. This command runs no other program. */
+function openRepository(root: string, gitDirectory: string, isSubmodule: boolean): Repository | GitFailure {
+  const workTree = spawnGit(
+    root,
+    ["rev-parse", "--show-toplevel"],
+    isSubmodule ? { environment: withoutSuperproject } : {},
+  );
+  return typeof workTree === "string"
+    ? { gitDirectory, workTree: resolve(workTree.replace(/\n$/, "")), isSubmodule }
+    : workTree;
 }
 
 /** The nearest directory with a `.git`. Like Git, it skips an empty `.git`, and doesn't ascend into a ceiling directory. */
@@ -79,7 +130,7 @@ function spawnGit(directory: string, words: readonly string[], options: GitOptio
       ...options.environment,
     },
   });
-  if (status === 0) return stdout;
+  if (status === 0 || status === options.allowedStatus) return stdout;
   if (error === undefined) return { reason: /^(?:fatal: |error: )?(.+)/.exec(stderr)?.[1] ?? "`git` failed" };
   const isMissing = (error as NodeJS.ErrnoException).code === "ENOENT";
   return { reason: isMissing ? "`git` is not on the PATH" : error.message, isMissing };

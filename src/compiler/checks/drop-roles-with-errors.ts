@@ -47,6 +47,15 @@ export function dropRolesWithErrors(
   return dropDeclarations(cluster, affected, findDeclaration);
 }
 
+/** Whether the model has all nodes, addresses, roles and clients in spite of the errors, because these are only in options. */
+export function hasOnlyOptionErrors({ cluster, errors, amendments }: Linked, files: readonly FileSyntax[]): boolean {
+  if (cluster === undefined) return false;
+  if (errors.length === 0) return true;
+  const findDeclaration = indexDeclarations(files, amendments);
+  if (errors.some(({ span }) => findDeclaration(inClusterFile(span))?.kind === "node")) return false;
+  return findDeclarationsWithErrors(cluster, [], errors, findDeclaration)?.size === 0;
+}
+
 function indexDeclarations(files: readonly FileSyntax[], amendments: Linked["amendments"]): FindDeclaration {
   const declarationsBySource = new Map(files.map(({ span, declarations }) => [span.source, declarations]));
   return ({ source, start }) => {

@@ -1,10 +1,27 @@
 // Finds files by glob or below a directory, in the same order on every file system.
-import { readdirSync, realpathSync, statSync, type Dirent } from "node:fs";
+import { lstatSync, readdirSync, realpathSync, statSync, type Dirent } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import fastGlob from "fast-glob";
 import { maxRevisits } from "../../support/limits.ts";
 import { tryTo } from "../../support/try-to.ts";
 import { reasonOf } from "./cluster-files.ts";
+
+/** The calls with which a glob searches. They throw like those of `node:fs`. */
+export interface GlobSource {
+  readonly realPath: (path: string) => string;
+  readonly list: (directory: string) => readonly (FileType & { readonly name: string })[];
+  readonly stat: (path: string) => FileType;
+  readonly lstat: (path: string) => FileType;
+}
+
+export type FileType = Pick<Dirent, Extract<keyof Dirent, `is${string}`>>;
+
+export const localFiles: GlobSource = {
+  realPath: (path) => realpathSync.native(path),
+  list: (directory) => readdirSync(directory, { withFileTypes: true }),
+  stat: (path) => statSync(path),
+  lstat: (path) => lstatSync(path),
+};
 
 /** A path that a search has left out, although it is a cluster file or can contain some. */
 export interface SkippedPath {
@@ -17,14 +34,19 @@ export interface SkippedPath {
  * The absolute paths of everything but directories that matches, so a broken link fails when it is read. Follows links, and throws a
  * system error if they multiply the search. Unreadable directories are added to `skipped`.
  */
-export function globFiles(pattern: string, folder: string, skipped: SkippedPath[] = []): string[] {
+export function globFiles(
+  pattern: string,
+  folder: string,
+  skipped: SkippedPath[] = [],
+  source: GlobSource = localFiles,
+): string[] {
   const realPaths = new Map<string, string>();
   const visited = new Set<string>();
   let revisits = 0;
 
-  function readDirectory(directory: string, options: { withFileTypes: true }): Dirent[] {
+  function readDirectory(directory: string): ReturnType<GlobSource["list"]> {
     const path = resolve(directory);
-    const real = realpathSync.native(path);
+    const real = source.realPath(path);
     // Two links to their own directory would give `**` 2^40 paths.
     if (pattern.includes("**") && parentsOf(path).some((parent) => realPaths.get(parent) === real)) return [];
     // A link to one of these would make it search the whole disk.
@@ -34,14 +56,18 @@ export function globFiles(pattern: string, folder: string, skipped: SkippedPath[
     visited.add(real);
     realPaths.set(path, real);
     try {
-      return readdirSync(path, options);
+      return source.list(path);
     } catch (cause) {
-      if (statSync(path).isDirectory()) skipped.push({ path, cause: cause as Error });
+      if (source.stat(path).isDirectory()) skipped.push({ path, cause: cause as Error });
       return [];
     }
   }
 
-  const fs = { readdirSync: readDirectory as typeof readdirSync };
+  const fs = {
+    readdirSync: readDirectory as unknown as typeof readdirSync,
+    statSync: source.stat as typeof statSync,
+    lstatSync: source.lstat as typeof lstatSync,
+  };
   const options = { cwd: folder, absolute: true, onlyFiles: false, markDirectories: true, suppressErrors: true, fs };
   const paths = fastGlob.sync(pattern, options).filter((path) => !path.endsWith("/"));
   if (revisits <= maxRevisits) return paths.sort();

@@ -54,11 +54,6 @@ export interface AnalysisRequest {
   readonly acceptsAssumptions?: boolean | readonly string[] | undefined;
   /** Reads neither secrets nor the certificate directory, so that the result is the same for everyone. */
   readonly withholdsSecrets?: boolean | undefined;
-  /**
-   * The path of the original, if `file` is a copy from a Git revision, as with `plan --since`. Secrets and other files that are
-   * missing next to the copy are read there.
-   */
-  readonly original?: string;
 }
 
 /** Reads a cluster file from disk and analyzes it. Rejects if the main file can't be read. */
@@ -132,30 +127,20 @@ export function linkedBuiltinTargets(): Targets {
 }
 
 function createHost(request: AnalysisRequest, main: FoundFile): CompilerHost {
-  const { disk, original, withholdsSecrets = false } = request;
+  const { disk, withholdsSecrets = false } = request;
   const filesRead = new Map<string, FileRead>();
   const read = (path: string, from: Source, isSecret = false): string | undefined => {
-    const readBeside = (file: string, identity = main.identity): string | undefined => {
-      const text = readReference(disk, file, from.name, { ...main, identity });
-      const absolute = resolveReference(file, from.name, { identity });
-      // `filesRead` lists the inputs of the analysis. A file that was once read as a secret stays marked as one.
-      if (text === undefined) return undefined;
-      const earlier = filesRead.get(absolute);
-      filesRead.set(absolute, {
-        isSecret: isSecret || earlier?.isSecret === true,
-        isData: !isSecret || earlier?.isData === true,
-        hasText: earlier?.isSecret === true ? earlier.hasText : (other) => other === text,
-      });
-      return text;
-    };
-    const text = readBeside(path);
-    if (text !== undefined || original === undefined) return text;
-    const readOriginal = (file: string): string | undefined => readBeside(file, original);
-    // Git has nodes/zk1.crt, but not nodes/zk1.pem, which also contains the key. If the certificate has been renewed since that
-    // revision, today's .pem would hide the renewal, so the revision's .crt takes its place.
-    const chain = path.replace(/(\/nodes\/[^/]+)\.pem$/, "$1.crt");
-    const committed = readBeside(chain);
-    return committed !== undefined && committed !== readOriginal(chain) ? committed : readOriginal(path);
+    const text = readReference(disk, path, from.name, main);
+    if (text === undefined) return undefined;
+    // `filesRead` lists the inputs of the analysis. A file that was once read as a secret stays marked as one.
+    const absolute = resolveReference(path, from.name, main);
+    const earlier = filesRead.get(absolute);
+    filesRead.set(absolute, {
+      isSecret: isSecret || earlier?.isSecret === true,
+      isData: !isSecret || earlier?.isData === true,
+      hasText: earlier?.isSecret === true ? earlier.hasText : (other) => other === text,
+    });
+    return text;
   };
   const secret: CompilerHost["secret"] = (kind, name, from) =>
     kind === "env" ? request.environment[name] : read(name, from, true);

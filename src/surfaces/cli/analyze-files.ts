@@ -22,7 +22,7 @@ import { requestedVersion } from "./daemon-lookup.ts";
 export type ExtraRequest = Partial<
   Pick<
     AnalysisRequest,
-    "comparisonOf" | "original" | "needsSecrets" | "withholdsSecrets" | "acceptsAssumptions" | "disk"
+    "comparisonOf" | "needsSecrets" | "withholdsSecrets" | "acceptsAssumptions" | "disk"
   >
 >;
 

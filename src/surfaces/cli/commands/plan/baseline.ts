@@ -8,27 +8,22 @@ import { readDeployedCluster } from "../../../../readers/hosts/stores/deployed-s
 import { readState, requireCluster } from "../../../../compiler/emit/state-file.ts";
 import { withFileDigests } from "../../../../compiler/emit/service-files.ts";
 import type { StateLine } from "../../../../compiler/record/state-file.ts";
-import { bundleRecord } from "../../../../compiler/generate/bundles.ts";
-import { bundlesOf } from "../../../../operations/plan/changes/bundle-changes.ts";
 import { escapeControls } from "../../../../compiler/diagnostics/escape-controls.ts";
 import { locationOf } from "../../../../compiler/output/output-location.ts";
-import { outsideFiles } from "./outside-files.ts";
-import { atRevision, isRevision } from "./revision.ts";
-import { analyzeFile, analyzeFiles, diskWithoutPem, checkedOrReported } from "../../analyze-files.ts";
-import { printDiagnostics } from "../../../../compiler/output/print-diagnostics.ts";
+import { readRevision } from "./revision.ts";
+import { isRevision } from "./revision-lookup.ts";
+import { analyzeFile, checkedOrReported } from "../../analyze-files.ts";
 import { joinNames } from "../../../../compiler/link/names/collapse-ranges.ts";
 import type { CheckedCluster } from "../../../../compiler/model/cluster.ts";
 import { compare } from "../../../../readers/records/compare.ts";
-import { nodeRecord, recordOf } from "../../../../compiler/record/record-of.ts";
+import { recordOf } from "../../../../compiler/record/record-of.ts";
 import type { ClusterRecord } from "../../../../compiler/record/record.ts";
 import type { Targets } from "../../../../compiler/targets/target.ts";
 import { loadTargets } from "../../load-targets.ts";
 import { hostsIn } from "../../hosts/node-sources.ts";
 import { UsageError, type CliContext } from "../../../../compiler/cli-context.ts";
 import type { Flags } from "../../flags.ts";
-import { syntaxError } from "../../../../compiler/syntax/codes.ts";
 import { defaultOutputDirectory, defaultOutputOf } from "../../../../compiler/workspace/workspace.ts";
-import { fileDigestsOf } from "../../../../operations/output/node-trees.ts";
 
 export interface PlanCall {
   readonly cli: CliContext;
@@ -125,42 +120,6 @@ async function readHostFiles(
     return { ...withFileDigests(compared, host?.files ?? new Map()), bundles: host?.bundles.records };
   });
   return { record: { ...running, nodes }, origin: { kind: "collected files", path: from } };
-}
-
-/** Reads the cluster file at a git revision. It only has to parse; other errors are ignored. */
-async function readRevision(revision: string, { cli, flags, file }: PlanCall): Promise<Baseline> {
-  const original = resolve(cli.folder, file);
-  const baseline = await atRevision(original, revision, async (copy, formerName): Promise<Baseline> => {
-    // The revision's certificates may have expired, and their keys may be gone.
-    const [analysis] = await analyzeFiles(cli, [copy], flags, {
-      original,
-      disk: diskWithoutPem(),
-      acceptsAssumptions: true,
-    });
-    const hasSyntaxErrors = analysis?.diagnostics.some(({ code }) => code.code === syntaxError.code);
-    if (analysis?.cluster === undefined || hasSyntaxErrors === true) {
-      if (analysis !== undefined) printDiagnostics(cli, analysis);
-      throw new UsageError(
-        `${escapeControls(file)} has syntax errors in revision ${escapeControls(revision)}`,
-        "use a revision without syntax errors",
-      );
-    }
-    const record = analysis.checked === undefined ? recordOf(analysis.cluster) : recordWithFiles(analysis.checked);
-    const outside = outsideFiles(analysis, file, cli.folder);
-    return { record, outside, origin: { kind: "revision", path: formerName ?? file, revision } };
-  });
-  const origin: Origin = { kind: "empty revision", path: file, revision };
-  return baseline ?? { record: { cluster: undefined, nodes: [] }, origin };
-}
-
-/** The cluster's record, including digests of the files that this version of mesosc generates. */
-function recordWithFiles(cluster: CheckedCluster): ClusterRecord {
-  const nodes = cluster.nodes.map((node) => {
-    const digests = fileDigestsOf(cluster, node);
-    const bundles = bundlesOf(cluster, node).map((bundle) => bundleRecord(bundle, digests));
-    return { ...withFileDigests(nodeRecord(cluster, node), digests), bundles };
-  });
-  return { cluster: cluster.name, nodes };
 }
 
 /** A plan against another cluster's state would stop all of that cluster's services. */

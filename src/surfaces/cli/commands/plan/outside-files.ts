@@ -9,13 +9,8 @@ import { tryTo } from "../../../../support/try-to.ts";
 /** The real paths of the files that the cluster reads from outside the repository of `file`, other than secrets and certificates. */
 export function outsideFiles({ sources, host }: Analysis, file: string, folder: string): readonly string[] {
   const root = foldersAbove(realDisk, realDisk.identity(resolve(folder, file))).at(-1) ?? sep;
-  const isOutside = (path: string): boolean => {
-    // A path on another drive stays absolute.
-    const inside = relative(root, path);
-    return isAbsolute(inside) || /(?:^|[\\/])(?:\.\.|\.git)(?:[\\/]|$)/i.test(inside);
-  };
   const outside = (paths: readonly string[]): readonly string[] =>
-    paths.map((path) => realDisk.identity(path)).filter(isOutside);
+    paths.map((path) => realDisk.identity(path)).filter((path) => isOutside(root, path));
   const data = [...(host.filesRead ?? [])].flatMap(([path, { isData }]) => (isData === true ? path : []));
   return [
     ...outside(sources.map(({ uri }) => resolve(folder, uri))),
@@ -23,8 +18,15 @@ export function outsideFiles({ sources, host }: Analysis, file: string, folder: 
   ];
 }
 
+/** Git's own directory counts as outside, because a CI job keeps its token there. */
+export function isOutside(root: string, path: string): boolean {
+  // A path on another drive stays absolute.
+  const inside = relative(root, path);
+  return isAbsolute(inside) || /(?:^|[\\/])(?:\.\.|\.git)(?:[\\/]|$)/i.test(inside);
+}
+
 /** Certificates are public, and a file with a private key is a secret however it is read. A file's name proves neither. */
-function isCertificateOrKey(path: string): boolean {
+export function isCertificateOrKey(path: string): boolean {
   const text = tryTo(() => realDisk.text(path));
-  return text !== undefined && (hasPrivateKey(text) || hasOnlyCertificates(text));
+  return text !== undefined && (hasPrivateKey(text) || (text.trim() !== "" && hasOnlyCertificates(text)));
 }

@@ -1,61 +1,199 @@
-// Reads cluster files as they were at a git revision.
-import { existsSync, mkdtempSync, realpathSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { dirname, join, relative, resolve } from "node:path";
+// Reads the baseline of `plan --since`: the cluster as it was at a Git revision.
+//
+//     revision-lookup.ts    finds the revision, and the cluster file's former name
+//     revision-disk.ts      supplies the compiler with each file that the old cluster names
+//     revision-tree.ts      resolves a path in the revision, through links and submodules
+//     revision-objects.ts   reads one object from Git
+//
+// A plan from a partly read cluster would add services that already run, so anything unknown ends the command. The exceptions
+// are the files that aren't meant to be in Git: secrets, keys, certificates, and data outside the repository.
+import { realpathSync } from "node:fs";
+import { basename, relative, resolve } from "node:path";
+import { analyze, type Analysis } from "../../../../compiler/analysis.ts";
+import { hasOnlyOptionErrors } from "../../../../compiler/checks/drop-roles-with-errors.ts";
+import type { Origin } from "../../../../compiler/checks/history.ts";
+import { UsageError, type CliContext } from "../../../../compiler/cli-context.ts";
 import { escapeControls } from "../../../../compiler/diagnostics/escape-controls.ts";
-import { UsageError } from "../../../../compiler/cli-context.ts";
-import { runGit } from "../../../../support/git.ts";
+import { formatList } from "../../../../compiler/diagnostics/wording.ts";
+import { withFileDigests } from "../../../../compiler/emit/service-files.ts";
+import { bundleRecord } from "../../../../compiler/generate/bundles.ts";
+import { fileMissing } from "../../../../compiler/link/codes.ts";
+import type { CompilerHost } from "../../../../compiler/link/values/compiler-host.ts";
+import type { CheckedCluster } from "../../../../compiler/model/cluster.ts";
+import { printDiagnostics } from "../../../../compiler/output/print-diagnostics.ts";
+import { nodeRecord, recordOf } from "../../../../compiler/record/record-of.ts";
+import type { ClusterRecord } from "../../../../compiler/record/record.ts";
+import { isWithin } from "../../../../compiler/workspace/is-within.ts";
+import { realDisk } from "../../../../compiler/workspace/real-disk.ts";
+import { inputOnDisk } from "../../../../compiler/workspace/workspace.ts";
+import { fileDigestsOf } from "../../../../operations/output/node-trees.ts";
+import { bundlesOf } from "../../../../operations/plan/changes/bundle-changes.ts";
+import { analysisRequest, validateVersion } from "../../analyze-files.ts";
+import type { Flags } from "../../flags.ts";
+import { loadTargets } from "../../load-targets.ts";
+import { isCertificateOrKey, isOutside } from "./outside-files.ts";
+import { revisionDisk, type RevisionDisk } from "./revision-disk.ts";
+import { findIgnored, findRevision, renamedFrom } from "./revision-lookup.ts";
+import { Scratch, UnreadableObject, type Checkout } from "./revision-objects.ts";
+import { RevisionTree } from "./revision-tree.ts";
 
-/**
- * Checks out the revision to a temporary directory and calls `read` with the file's path in it, and with its former
- * name if it was renamed since. Returns undefined if the file is new.
- */
-export async function atRevision<Result>(
-  file: string,
-  revision: string,
-  read: (copy: string, formerName: string | undefined) => Promise<Result>,
-): Promise<Result | undefined> {
-  const path = realpathSync(resolve(file));
-  const copy = mkdtempSync(join(tmpdir(), "mesosc-"));
-  const git = (directory: string, ...words: readonly string[]): string => {
-    // Leaves the repository's own index untouched.
-    const output = runGit(directory, words, { environment: { GIT_INDEX_FILE: join(copy, "index") } });
-    if (typeof output === "string") return output.trim();
-    if (output.isMissing === true) throw new UsageError("--since requires git", output.reason);
-    if (!words.includes("--verify"))
-      throw new UsageError(`--since ${escapeControls(revision)}: ${escapeControls(output.reason)}`);
-    throw new UsageError(
-      `--since ${escapeControls(revision)}: unknown git revision`,
-      "use a branch, a tag or a commit, such as HEAD~1",
-    );
-  };
+interface RevisionCall {
+  readonly cli: CliContext;
+  readonly flags: Flags;
+  readonly file: string;
+}
+
+interface RevisionState {
+  readonly record: ClusterRecord;
+  readonly origin: Origin;
+  /** The real paths of the files that the revision reads as data from outside the repository. */
+  readonly outside?: readonly string[];
+}
+
+interface Context extends RevisionCall {
+  readonly revision: string;
+  readonly top: Checkout;
+}
+
+/** Throws `UsageError` unless it can read the whole cluster. */
+export async function readRevision(revision: string, call: RevisionCall): Promise<RevisionState> {
+  const named = resolve(call.cli.folder, call.file);
+  const current = realpathSync.native(named);
+  const context: Context = { ...call, revision, top: findRevision(current, revision) };
+  const scratch = new Scratch();
   try {
-    const folder = dirname(path);
-    const root = git(folder, "rev-parse", "--show-toplevel");
-    const tree = git(folder, "rev-parse", "--verify", "--end-of-options", `${revision}^{tree}`);
-    // Git would write the shared part of a split index into the repository.
-    git(folder, "-c", "core.splitIndex=false", "read-tree", tree);
-    git(folder, "-C", root, "checkout-index", "--all", `--prefix=${copy}/tree/`);
-    const old = join(copy, "tree", relative(root, path));
-    if (existsSync(old)) return await read(old, undefined);
-    const formerName = renamedFrom(root, tree, path);
-    return formerName === undefined ? undefined : await read(join(copy, "tree", formerName), formerName);
+    const tree = new RevisionTree(context.top, scratch);
+    // The name comes first, because it may be a link that pointed to a different file.
+    const isInRevision = (path: string): boolean => tree.locate(path)?.type === "file";
+    const former = [named, current].find(isInRevision) ?? renamedFrom(context.top, current);
+    if (former !== undefined) {
+      const files = revisionDisk(tree, { former: tree.locate(former)?.path ?? former, current });
+      const path = former === named || former === current ? call.file : relative(context.top.root, former);
+      return { ...(await readCluster(former, files, context)), origin: { kind: "revision", path, revision } };
+    }
+    rejectIgnored([current], context);
+    return { record: { cluster: undefined, nodes: [] }, origin: { kind: "empty revision", path: call.file, revision } };
+  } catch (error) {
+    throw error instanceof UnreadableObject
+      ? cannotRead(error.path ?? named, error.message, error.help, context)
+      : error;
   } finally {
-    rmSync(copy, { recursive: true, force: true });
+    scratch.remove();
   }
 }
 
-/** The name that a file has in `tree`, relative to the repository's root, if git detects a rename. */
-function renamedFrom(root: string, tree: string, path: string): string | undefined {
-  const words = ["-C", root, "diff-index", "--find-renames", "--diff-filter=R", "--name-status", "-z", tree];
-  const output = runGit(dirname(path), words);
-  if (typeof output !== "string")
-    throw new UsageError("--since: can't search for renamed files", escapeControls(output.reason));
-  const renames = [...output.matchAll(/R\d+\0([^\0]+)\0([^\0]+)\0/g)];
-  return renames.find(([, , name = ""]) => resolve(root, name) === path)?.[1];
+async function readCluster(
+  path: string,
+  files: RevisionDisk,
+  context: Context,
+): Promise<Pick<RevisionState, "record" | "outside">> {
+  const { cli, file, revision, top } = context;
+  const analysis = await analyzeRevision(path, files, context);
+  const outside = checkSubstitutes(analysis, files, context);
+  const newMatches = [...files.newMatches].map((each) => realDisk.identity(each));
+  rejectIgnored(newMatches, context);
+
+  const { cluster, checked } = analysis;
+  const isParsed = !analysis.files.some(({ hasError, isIncomplete }) => hasError === true || isIncomplete === true);
+  const lacksFile = analysis.errors.some(({ code }) => code.code === fileMissing.code);
+  const subject = `${escapeControls(file)} has errors at git revision ${escapeControls(revision)}`;
+  if (cluster === undefined || !isParsed || lacksFile || !hasOnlyOptionErrors(analysis, analysis.files)) {
+    printDiagnostics(cli, analysis);
+    throw new UsageError(
+      `${subject}, so it can't be read completely`,
+      "use a revision without these errors, or compare with an output directory (--from)",
+    );
+  }
+  const note = (text: string): void => cli.stderr.write(`${cli.stderr.palette.information("note")}: ${text}\n`);
+  if (analysis.errors.length > 0) note(`${subject}; the plan may show wrong earlier values for the invalid options`);
+  const uncompared = [...files.substitutes.keys()].filter((each) => analysis.host.filesRead?.has(each) === true);
+  if (uncompared.length > 0) {
+    const names = formatList(uncompared.map((each) => shown(each, context)).sort());
+    note(`changes to ${names} aren't compared, because git revision ${escapeControls(revision)} has no copy`);
+  }
+  const record = checked === undefined ? recordOf(cluster) : recordWithFiles(checked);
+  return { record, outside: outside.filter((each) => isOutside(top.root, each)) };
 }
 
-/** Whether the file's repository has a branch, tag or commit with this name. */
-export function isRevision(file: string, revision: string): boolean {
-  return typeof runGit(dirname(file), ["rev-parse", "--verify", "--end-of-options", `${revision}^{tree}`]) === "string";
+/** Throws if Git fails to read a file. */
+async function analyzeRevision(path: string, { disk, failures }: RevisionDisk, context: Context): Promise<Analysis> {
+  const { cli, flags } = context;
+  // `--targets` names a directory of the working tree, and applies to both revisions.
+  const targets = await loadTargets(flags, cli);
+  const request = { ...analysisRequest(cli, flags), targetFolders: [], disk, acceptsAssumptions: true };
+  for (const [daemon, version] of request.versions ?? []) validateVersion(daemon, version, targets, cli);
+  const input = await inputOnDisk({ ...request, file: relative(cli.folder, path) });
+
+  const secrets = new Set<string | undefined>();
+  const secret: CompilerHost["secret"] = (kind, name, from) => {
+    if (kind === "file") secrets.add(input.host.resolvePath?.(name, from));
+    return input.host.secret(kind, name, from);
+  };
+  const analysis = analyze({ ...input, targets, host: { ...input.host, secret } });
+  for (const [failed, error] of failures) {
+    // A job without access to a submodule of secrets lacks them in both revisions, and the plan lists them as missing.
+    const isMissingSecret = secrets.has(failed) && realDisk.kind(failed) === undefined;
+    if (!isMissingSecret) throw error;
+  }
+  return analysis;
+}
+
+/** Throws for a current file that can't stand in for an old one. Returns the real paths of those that were read as data. */
+function checkSubstitutes(
+  { host, cluster }: Analysis,
+  { substitutes }: RevisionDisk,
+  context: Context,
+): readonly string[] {
+  const data: string[] = [];
+  for (const [path, current] of substitutes) {
+    // Included files aren't in `filesRead`. A mesosc.json above the repository only sets severities.
+    const use = host.filesRead?.get(path);
+    if (use === undefined && basename(path) === "mesosc.json") continue;
+    if (use?.isData === true) data.push(current);
+    const isExternal = isOutside(context.top.root, current);
+    const isCertificate = cluster !== undefined && isWithin(cluster.certificates.root, path);
+    if (use !== undefined && (use.isData !== true || isExternal || isCertificate || isCertificateOrKey(current)))
+      continue;
+    if (isExternal) throw cannotRead(path, outsideReason, alternative("move it into the repository"), context);
+    const help = alternative('commit it, read it with `secret("file:…")` if it is a secret');
+    throw cannotRead(path, "that revision doesn't have the file", help, context);
+  }
+  return data;
+}
+
+const outsideReason = "it is outside the repository, so its earlier content is unknown";
+
+function alternative(advice: string): string {
+  return `${advice}, or compare with an output directory (--from)`;
+}
+
+/** A file that the revision doesn't have is new, unless Git couldn't have recorded it. */
+function rejectIgnored(paths: readonly string[], context: Context): void {
+  const outside = paths.find((path) => isOutside(context.top.root, path));
+  if (outside !== undefined)
+    throw cannotRead(outside, outsideReason, alternative("move it into the repository"), context);
+  const ignored = findIgnored(context.top, paths);
+  if (ignored === undefined) return;
+  throw cannotRead(ignored, "git ignores it, so its earlier content is unknown", alternative("commit it"), context);
+}
+
+function cannotRead(path: string, reason: string, help: string | undefined, context: Context): UsageError {
+  return new UsageError(
+    `cannot read ${shown(path, context)} at git revision ${escapeControls(context.revision)}: ${escapeControls(reason)}`,
+    help && escapeControls(help),
+  );
+}
+
+function shown(path: string, { cli, top }: Context): string {
+  return escapeControls(isWithin(top.root, path) ? relative(realDisk.identity(cli.folder), path) || "." : path);
+}
+
+/** The cluster's record, including digests of the files that this version of mesosc generates. */
+function recordWithFiles(cluster: CheckedCluster): ClusterRecord {
+  const nodes = cluster.nodes.map((node) => {
+    const digests = fileDigestsOf(cluster, node);
+    const bundles = bundlesOf(cluster, node).map((bundle) => bundleRecord(bundle, digests));
+    return { ...withFileDigests(nodeRecord(cluster, node), digests), bundles };
+  });
+  return { cluster: cluster.name, nodes };
 }
