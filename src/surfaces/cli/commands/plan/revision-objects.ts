@@ -90,17 +90,33 @@ export function splitRecords(output: string): string[] {
 /** By the first two digits of the mode. */
 const types: Readonly<Record<string, GitObject["type"]>> = { "04": "directory", "12": "link", "16": "submodule" };
 
+const maxSearches = 20;
+
 export function readDirectory(object: GitObject, scratch: Scratch): Directory {
   const checkout = object.type === "submodule" ? openSubmodule(object, scratch) : object.checkout;
-  // A record is `100644 blob ID\tNAME`. Most of them are never needed, so they are parsed on demand.
-  const records = new Map<string, string>();
-  for (const record of splitRecords(git(checkout.repository, ["ls-tree", "-z", object.id])))
-    records.set(record.slice(record.indexOf("\t") + 1), record);
+  // A record is `100644 blob ID\tNAME\0`.
+  const listing = git(checkout.repository, ["ls-tree", "-z", object.id]);
+  const nameIn = (record: string): string => record.slice(record.indexOf("\t") + 1);
+  let index: ReadonlyMap<string, string> | undefined;
+  const indexed = (): ReadonlyMap<string, string> =>
+    (index ??= new Map(splitRecords(listing).map((record) => [nameIn(record), record])));
+  let searches = 0;
+
+  /** Indexing thousands of unrelated files takes longer than a few searches. */
+  function recordOf(name: string): string | undefined {
+    if (index !== undefined || ++searches > maxSearches) return indexed().get(name);
+    const tab = listing.indexOf(`\t${name}\0`);
+    if (tab < 0) return undefined;
+    const record = listing.slice(listing.lastIndexOf("\0", tab) + 1, tab + 1 + name.length);
+    // The match may be the end of a name that contains a tab.
+    return nameIn(record) === name ? record : indexed().get(name);
+  }
+
   return {
     checkout,
-    names: () => [...records.keys()].sort(),
+    names: () => [...indexed().keys()].sort(),
     get(name) {
-      const [mode, , id] = records.get(name)?.split(/[ \t]/, 3) ?? [];
+      const [mode, , id] = recordOf(name)?.split(/[ \t]/, 3) ?? [];
       if (mode === undefined || id === undefined) return undefined;
       return { type: types[mode.slice(0, 2)] ?? "file", id, path: join(object.path, name), checkout };
     },
