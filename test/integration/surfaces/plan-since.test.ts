@@ -302,6 +302,17 @@ describe.skipIf(lacks("git"))("a file that the revision doesn't have", () => {
     expect(outcome.messages).toContain(`${name} aren't compared, because git revision HEAD has no copy`);
   });
 
+  test("gets no note if it is the key of a committed certificate", async () => {
+    const text = `${head}${nodes}ensemble main on z* { packaging = tarball  tls = true }`;
+    const { base, sh, plan } = project({ "repo/c.mesos": text });
+    await mesosc(["certs"], { folder: join(base, "repo") });
+    expect((await plan()).messages).toMatch(/changes to certs\/c\/ca\.pem, .* aren't compared/);
+    sh("commit");
+    const outcome = await plan();
+    expectNoChanges(outcome);
+    expect(outcome.messages).not.toContain("aren't compared");
+  });
+
   test("is found if it has moved with the cluster file", async () => {
     const files = { ...ignored, "repo/c.mesos": reading('secret("file:local/a.json")') };
     expectNoChanges(await project(files, "mkdir zk; git mv c.mesos zk; mv local zk").plan("zk/c.mesos --since HEAD"));

@@ -56,25 +56,18 @@ export function revisionDisk(tree: RevisionTree, main: MainPaths): RevisionDisk 
     return located?.type === "file" ? tree.copiesOf([located])[0] : undefined;
   }
 
-  /**
-   * Git has nodes/zk1.crt, but not nodes/zk1.pem, which also contains the key. If the certificate has been renewed since the
-   * revision, today's .pem would hide the renewal, so the revision's .crt takes its place.
-   */
-  function replacedCertificate(path: string): string | undefined {
-    const chain = path.replace(/([\\/]nodes[\\/][^\\/]+)\.pem$/, "$1.crt");
-    const copy = chain === path ? undefined : copyOf(chain);
-    if (copy === undefined) return undefined;
-    const [committed, current] = [copy, currentPath(chain)].map((each) =>
-      withUnixLines(textOnDisk(realDisk, each) ?? ""),
-    );
-    return committed === current ? undefined : copy;
-  }
-
   function read(path: string, method: "text" | "textOfAny"): string {
     const located = tree.locate(path);
     if (kindOf(located) === "folder") throw new Error("it is a directory");
-    const copy = copyOf(path) ?? replacedCertificate(path);
+    const copy = copyOf(path);
     if (copy !== undefined) return realDisk[method](copy);
+
+    // Git has nodes/zk1.crt, but not nodes/zk1.pem, which also contains the key. If the certificate has been renewed since the
+    // revision, today's .pem would hide the renewal, so the revision's .crt takes its place.
+    const chain = path.replace(/([\\/]nodes[\\/][^\\/]+)\.pem$/, "$1.crt");
+    const committed = chain === path ? undefined : copyOf(chain);
+    if (committed !== undefined && textOf(committed) !== textOf(currentPath(chain))) return realDisk.text(committed);
+
     const current = located?.path ?? currentPath(path);
     const text = realDisk.text(current);
     substitutes.set(path, realDisk.identity(current));
@@ -122,6 +115,10 @@ export function revisionDisk(tree: RevisionTree, main: MainPaths): RevisionDisk 
     home: realDisk.home,
   };
   return { disk, failures, substitutes, newMatches };
+}
+
+function textOf(path: string): string {
+  return withUnixLines(textOnDisk(realDisk, path) ?? "");
 }
 
 function kindOf(located: Located | undefined): Entry["kind"] | undefined {

@@ -19,7 +19,8 @@ import { withFileDigests } from "../../../../compiler/emit/service-files.ts";
 import { bundleRecord } from "../../../../compiler/generate/bundles.ts";
 import { fileMissing } from "../../../../compiler/link/codes.ts";
 import type { CompilerHost } from "../../../../compiler/link/values/compiler-host.ts";
-import type { CheckedCluster } from "../../../../compiler/model/cluster.ts";
+import type { CheckedCluster, Cluster } from "../../../../compiler/model/cluster.ts";
+import { chainFile } from "../../../../compiler/model/tls/certificates.ts";
 import { printDiagnostics } from "../../../../compiler/output/print-diagnostics.ts";
 import { nodeRecord, recordOf } from "../../../../compiler/record/record-of.ts";
 import type { ClusterRecord } from "../../../../compiler/record/record.ts";
@@ -106,7 +107,7 @@ async function readCluster(
   }
   const note = (text: string): void => cli.stderr.write(`${cli.stderr.palette.information("note")}: ${text}\n`);
   if (analysis.errors.length > 0) note(`${subject}; the plan may show wrong earlier values for the invalid options`);
-  const uncompared = [...files.substitutes.keys()].filter((each) => analysis.host.filesRead?.has(each) === true);
+  const uncompared = uncomparedFiles(analysis.host, cluster, files);
   if (uncompared.length > 0) {
     const names = formatList(uncompared.map((each) => shown(each, context)).sort());
     note(`changes to ${names} aren't compared, because git revision ${escapeControls(revision)} has no copy`);
@@ -159,6 +160,22 @@ function checkSubstitutes(
     throw cannotRead(path, "that revision doesn't have the file", help, context);
   }
   return data;
+}
+
+/** A key counts as compared if its certificate is committed, because a new key needs a new certificate. */
+function uncomparedFiles(
+  host: CompilerHost,
+  { certificates }: Cluster,
+  { substitutes }: RevisionDisk,
+): readonly string[] {
+  const { root, keys } = certificates;
+  const hasCommittedChain = (path: string): boolean => {
+    const directory = [root, keys?.root].find((each) => each !== undefined && isWithin(each, path));
+    if (directory === undefined) return false;
+    const chain = resolve(root, chainFile(relative(directory, path)));
+    return host.filesRead?.has(chain) === true && !substitutes.has(chain);
+  };
+  return [...substitutes.keys()].filter((path) => host.filesRead?.has(path) === true && !hasCommittedChain(path));
 }
 
 const outsideReason = "it is outside the repository, so its earlier content is unknown";
