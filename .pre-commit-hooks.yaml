@@ -1,7 +1,7 @@
 # Hooks for pre-commit; mesosc itself must be on the PATH.
 - id: mesosc-check
   name: mesosc check
-  description: Checks cluster files for errors.
+  description: Checks cluster files for errors, including blocked changes.
   # Checks the whole project, because a changed file may be included by another one and not be a cluster by itself.
   entry: mesosc check .
   pass_filenames: false

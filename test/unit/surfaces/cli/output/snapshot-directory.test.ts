@@ -134,6 +134,15 @@ test("the snapshot of a different cluster isn't compared, and the printed comman
   expect(await created.check()).toMatchObject({ exitCode: 0 });
 });
 
+test("a snapshot of only some nodes can't have the cluster file's name", async () => {
+  const created = project();
+  await created.run("compile prod.mesos --format snapshot -o prod.snap --node zk1");
+  const [, command = ""] =
+    /`mesosc (.*)`/.exec(await expectFailure(created, "prod.snap was written with --node")) ?? [];
+  expect(await created.run(command)).toMatchObject({ exitCode: 0 });
+  expect(await created.update()).toMatchObject({ exitCode: 0 });
+});
+
 test("a file that isn't a snapshot is reported with the other clusters", async () => {
   const created = project({ "prod.snap": "notes\n" });
   mkdirSync(created.at("envs/staging.snap"));
