@@ -214,10 +214,15 @@ describe("the compiler's commands", () => {
     expect(files.filter((file) => file.startsWith("src/compiler/") && !used.has(file))).toEqual([]);
   });
 
-  test("check.ts loads the readers on demand, for files other than cluster files and for an output directory of mesosc 0.1.0", () => {
-    expect(followImports("check.ts", `${cli}/check-daemon-files.ts`).stoppedAt).toEqual([
-      "dynamic import of src/readers/compat/hosts/stores/recover-node.ts",
-    ]);
+  const forEarlierStates = [
+    "dynamic import of src/operations/plan/verdict.ts",
+    "dynamic import of src/operations/output/node-trees.ts",
+    "dynamic import of src/readers/hosts/stores/snapshot-state.ts",
+    "dynamic import of src/readers/compat/hosts/stores/recover-node.ts",
+  ];
+
+  test("check.ts loads the readers and the planner on demand, for the files of daemons and for an earlier state", () => {
+    expect(followImports("check.ts", `${cli}/check-daemon-files.ts`).stoppedAt).toEqual(forEarlierStates);
     const uses = imports.filter((each) => targetOf(each) === `${cli}/check-daemon-files.ts`);
     expect(new Set(uses.map(({ kind }) => kind))).toEqual(new Set(["dynamic"]));
   });
@@ -226,12 +231,10 @@ describe("the compiler's commands", () => {
     expect(followImports(command).stoppedAt).toEqual([]);
   });
 
-  test("compile.ts loads the operations on demand, for a playbook, an output directory of mesosc 0.1.0 or an outdated snapshot", () => {
-    expect(followImports("compile.ts").stoppedAt).toEqual([
-      "dynamic import of src/operations/output/compile-playbook.ts",
-      "dynamic import of src/readers/compat/hosts/stores/recover-node.ts",
-      "dynamic import of src/readers/hosts/stores/snapshot-state.ts",
-    ]);
+  test("compile.ts loads the readers and the operations on demand, for a playbook and for an earlier state", () => {
+    expect(new Set(followImports("compile.ts").stoppedAt)).toEqual(
+      new Set(["dynamic import of src/operations/output/compile-playbook.ts", ...forEarlierStates]),
+    );
   });
 });
 

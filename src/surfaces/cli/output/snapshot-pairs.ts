@@ -6,7 +6,6 @@
 //     prod.mesos, prod.snap, staging.snap          a problem: no cluster file declares cluster staging
 import { lstatSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
-import fastGlob from "fast-glob";
 import type { Analysis } from "../../../compiler/analysis.ts";
 import { escapeControls } from "../../../compiler/diagnostics/escape-controls.ts";
 import { clusterOfSnapshot, isPartialSnapshot, isSnapshot } from "../../../compiler/emit/snapshot.ts";
@@ -75,14 +74,9 @@ async function findUnpaired(
   directory: string,
   folder: string,
 ): Promise<readonly { readonly name: string; readonly text: string }[]> {
-  const options = { followSymbolicLinks: false, suppressErrors: true, ignore: ["**/node_modules"] };
-  const find = (pattern: string, start: string): readonly string[] =>
-    fastGlob.sync(pattern, { ...options, cwd: resolve(folder, start) }).map((name) => join(start, name));
-  // A cluster file may be in a linked directory.
-  const besideClusters = [...new Set(pairs.map(({ file }) => dirname(file)))].flatMap((each) => find("*.snap", each));
   const seen = new Set(pairs.map(({ output }) => realDisk.identity(resolve(folder, output))));
   const unpaired: { readonly name: string; readonly text: string }[] = [];
-  for (const name of [...find("**/*.snap", directory), ...besideClusters].sort()) {
+  for (const name of listSnapFiles([directory, ...pairs.map(({ file }) => dirname(file))], folder)) {
     const path = resolve(folder, name);
     if (seen.has(realDisk.identity(path))) continue;
     seen.add(realDisk.identity(path));
@@ -94,6 +88,21 @@ async function findUnpaired(
     if (!isLeftOut) unpaired.push({ name, text });
   }
   return unpaired;
+}
+
+/** The `*.snap` files in and below the directories. A linked directory is searched only if it is one of them. */
+function listSnapFiles(directories: readonly string[], folder: string): readonly string[] {
+  const pending = new Set(directories.map((each) => join(each, ".")));
+  const found: string[] = [];
+  // The loop also visits the directories that it adds.
+  for (const directory of pending) {
+    for (const { name, kind } of realDisk.entries(resolve(folder, directory))) {
+      if (name.startsWith(".") || name === "node_modules") continue;
+      if (kind === "folder") pending.add(join(directory, name));
+      else if (name.endsWith(".snap")) found.push(join(directory, name));
+    }
+  }
+  return found.sort();
 }
 
 /** Why the file at the snapshot's path isn't this cluster's earlier state. */
@@ -121,7 +130,7 @@ function describeUnusable(pair: SnapshotPair, flags: Flags, folder: string): str
 
 function describeRenamed(heir: SnapshotPair, unpaired: string, flags: Flags): string {
   const [file, output] = [escapeControls(heir.file), escapeControls(heir.output)];
-  return `${file} has no snapshot, but ${unpaired} is one of its cluster
+  return `${file} has no snapshot, but ${unpaired} is a snapshot of the cluster that it declares
   to keep the earlier state, rename ${unpaired} to ${output}
   if ${unpaired} was written with -D, run ${updateCommand(heir, flags)}`;
 }
