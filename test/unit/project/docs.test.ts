@@ -166,7 +166,8 @@ test("the tutorial has a clean cluster and that of the walkthrough, and hides no
   const tutorial = read("docs/tutorial.md");
   expect(tutorial).toContain(read("fixtures/walkthrough/cluster.mesos").replace(/^#.*/, "# file: walkthrough.mesos"));
   expect(tutorial).toContain("$ mesosc check\nno problems found\n");
-  expect(tutorial).not.toMatch(/mesosc\.json|mesosc: allow|\| grep/);
+  // The note of a blocked change quotes the comment that would accept it.
+  expect(tutorial).not.toMatch(/mesosc\.json|(?<!consequences, add `# )mesosc: allow|\| grep/);
 });
 
 test.each(["README.md", "docs/setup.md"])("%s installs the command where an ordinary user may write", (page) => {
