@@ -1,5 +1,13 @@
 // Normalizes and compares the recorded values of a setting, which can contain secrets, digests and host names.
-import { ifKnown, isKnown, isSameText, missingIn, SecretDigest, type Text } from "../../support/secret.ts";
+import {
+  differInKnownText,
+  ifKnown,
+  isKnown,
+  isSameText,
+  missingIn,
+  SecretDigest,
+  type Text,
+} from "../../support/secret.ts";
 import { certificatesOf } from "../../compiler/record/tls-stores.ts";
 import type { RecordText, RecordValue } from "../../compiler/record/record.ts";
 import { linePartsOf } from "../../compiler/record/server-address.ts";
@@ -26,6 +34,7 @@ function isSameRecordText(before: RecordText, after: RecordText): boolean | unde
   const isSame = ifKnown(() => isSameText(before, after));
   // A keystore whose private key is missing still contains its certificates, and a new one proves a change.
   if (isSame === undefined && isKnown(before) && hasNewCertificate(before, after)) return false;
+  if (isSame === undefined && differInKnownText(before, after)) return false;
   // The records were made at different times, so a missing secret may have changed even though its name is the same.
   return isSame === true && !isKnown(before) ? undefined : isSame;
 }

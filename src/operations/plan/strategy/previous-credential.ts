@@ -5,7 +5,7 @@ import { isSameValue } from "../../../readers/records/compare-values.ts";
 import type { Change } from "../../../readers/records/compare-settings.ts";
 import type { RecordValue } from "../../../compiler/record/record.ts";
 import { contentValue } from "../../../compiler/record/value.ts";
-import { joinTexts, Secret } from "../../../support/secret.ts";
+import { isKnown, joinTexts, Secret } from "../../../support/secret.ts";
 import { versionOf, type PlannedChange } from "../changes/planned-change.ts";
 
 /** The changes of the options that a service authenticates to the masters with. */
@@ -14,7 +14,7 @@ export function credentialChanges({ changes, target }: PlannedChange): readonly 
   return changes.filter(({ name }) => name === credential || name === principal || secrets.includes(name));
 }
 
-/** False if that is unknown. */
+/** False if the deployed credential has a digest that can't be compared. A missing secret alone doesn't count as a change. */
 export function acceptsPreviousCredential(masters: PlannedChange, client: PlannedChange): boolean {
   const accepted = masters.service.options["credentials"];
   return accepted instanceof Secret && credentialsIn(accepted).some((each) => wasUsedBy(client, each));
@@ -24,7 +24,8 @@ function wasUsedBy(client: PlannedChange, candidate: SecretCredential): boolean 
   const { credential, principal = "", secrets = [] } = client.target.contracts.registration ?? {};
   const had = (name: string, value: RecordValue | undefined): boolean => {
     const previous = client.previous?.options[name];
-    return previous !== undefined && value !== undefined && isSameValue(previous, value) === true;
+    if (previous === undefined || value === undefined) return false;
+    return isSameValue(previous, value) ?? (previous instanceof Secret && !isKnown(previous));
   };
   if (credential !== undefined) return had(credential, credentialFile(client, credential, candidate));
   return had(principal, candidate.principal) && secrets.some((name) => had(name, candidate.secret));

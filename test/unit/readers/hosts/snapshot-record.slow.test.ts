@@ -144,6 +144,15 @@ framework singularity on z[1..2] { port = 7100  environment { A = b }  on z2 { i
     expectUnchanged(await analysisIn(folder, "c.mesos", "targets"), reader);
   });
 
+  test("after a keystroke, which reuses the records", () => {
+    const analysis = analysisOf(`cluster c\n${servers}ensemble main on z*`);
+    const entries = readIntactEntries(snapshotOf(analysis)) ?? [];
+    const [first, second] = [analysis, withheld(analysis)].map(
+      (each) => recoverRecord(entries, checkedIn(each), undefined, each.targets).nodes[0],
+    );
+    expect(second).toBe(first);
+  });
+
   test("in a partial snapshot", () => {
     const analysis = analysisOf(`cluster c\n${servers}ensemble main on z* { jvm { heap = 1GB } }\nmasters on z*`);
     const previous = recover(snapshotOf(analysis, new Set(["z2"])), analysis);
@@ -180,6 +189,18 @@ describe("an edit has the same verdict as with the record of the earlier cluster
     }
   });
 
+  test.each([
+    ["agents → second agent principal", 0],
+    ["second agent principal → agents", 1],
+    ["all → optional, for frameworks", 1],
+  ])("for a change of principals, with and without the secrets: %s", (name, count) => {
+    const { before = {}, after = {} } = singleChanges.find((each) => each.name === `authentication: ${name}`) ?? {};
+    const earlier = analysisOf(clusterFile(before), { environment: secrets });
+    const edited = analysisOf(clusterFile(after), { environment: secrets });
+    expect(expectSameVerdict(earlier, edited, name)).toHaveLength(count);
+    expect(expectSameVerdict(withheld(earlier), withheld(edited), name)).toHaveLength(count);
+  });
+
   const external = (subnet: number): string =>
     `ensemble shared { servers = ["10.0.${subnet}.1:2181"] }\nmasters on z* { zk = shared/mesos }`;
 
@@ -192,7 +213,7 @@ describe("an edit has the same verdict as with the record of the earlier cluster
     ["new servers of an external ensemble", external(1), ["10.0.1.", "10.0.2."]],
     [
       "an ensemble that takes the service and the port of another",
-      "ensemble a on z* { clientPort = 2181 }\nensemble b on z* { clientPort = 2182  peer_port = 2889  election_port = 3889 }",
+      "ensemble a on z* { clientPort = 2181 }\nensemble b on z* { clientPort = 2182  peerPort = 2889  electionPort = 3889 }",
       [
         "ensemble a on z* { clientPort = 2181 }\nensemble b on z* { clientPort = 2182",
         "ensemble b on z* { clientPort = 2181",
