@@ -12,10 +12,14 @@ export const unknown = Secret.missing("value in the snapshot");
 
 export function withPlaceholders(content: string): string {
   // The credentials in a URL are a user and a password.
-  return content.replaceAll(/(:\/\/)?\((?:secret[^)]*|certificate)\)(@)?/g, (_, start = "", end = "") =>
+  const replaced = content.replaceAll(/(:\/\/)?\((?:secret[^)]*|certificate)\)(@)?/g, (_, start = "", end = "") =>
     start && end ? `${start}${masked}:${masked}${end}` : `${start}${masked}${end}`,
   );
+  // In JSON, a mask can stand for an object or a list: `"mesosCredentials": (secret),`.
+  return replaced.replaceAll(unquotedInJson, `$1"${masked}"`);
 }
+
+const unquotedInJson = new RegExp(String.raw`^( *"[^"\n]*": )${masked}(?=,?$)`, "gm");
 
 /** `service` was read from files with placeholders. */
 export function withUnknownValues(service: ServiceRecord, target: DaemonTarget): ServiceRecord {

@@ -6,10 +6,11 @@ import { readClientFacts, readServiceFacts, type ServiceFacts } from "../../../c
 import { unescapeText, type Host } from "../../../compiler/emit/snapshot-lines.ts";
 import type { Entry, Template } from "../../../compiler/emit/snapshot.ts";
 import type { NodeRecord, ServiceRecord } from "../../../compiler/record/record.ts";
-import type { DaemonTarget, Targets } from "../../../compiler/targets/target.ts";
+import type { DaemonTarget, FileFacts, Targets } from "../../../compiler/targets/target.ts";
 import { groupBy, type Group } from "../../../support/group-by.ts";
 import { memoizeByText } from "../../../support/memoize.ts";
 import { mapText, revealOutline, Secret } from "../../../support/secret.ts";
+import type { DaemonArguments } from "../daemon-arguments.ts";
 import { daemonRecord } from "../daemon-record.ts";
 import { createNodeFiles, storeOf } from "../files/node-files.ts";
 import { readDaemons } from "../read-daemons.ts";
@@ -99,8 +100,7 @@ function readNode(
     const candidates = narrowTargets(targets, [packaging, program, ...new Set(others)].join(" "));
     const daemons = readDaemons(nodeFiles, candidates, (_, service) => releases.get(service));
     const daemon = daemons.find(({ service }) => service === name);
-    // A custom target can keep all options in a format that has no reader.
-    if (daemon === undefined || daemon.options.size === 0) {
+    if (daemon === undefined || hasUnreadOptions(daemon)) {
       unread.push(facts);
       continue;
     }
@@ -113,6 +113,13 @@ function readNode(
     });
   }
   return { name: node, address, os: byKind.get("os")?.[0].name, services, unread };
+}
+
+/** A custom framework can keep some or all of its options in a format that has no reader. */
+function hasUnreadOptions({ target, layout, options }: DaemonArguments): boolean {
+  const isUnread = ({ reader = "plain", view = {} }: FileFacts): boolean =>
+    reader === "plain" && Object.values(view).some((path) => /^setting(?:s$|:)/.test(path));
+  return options.size === 0 || (target.role === "framework" && layout.files.some(isUnread));
 }
 
 /**

@@ -23,6 +23,7 @@ import { mesosc } from "../../../helpers/cli.ts";
 import { corpus } from "../../../helpers/corpus.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
 import { isFull, runs, seed, someOf } from "../../../helpers/fuzz.ts";
+import { goldenCaseInput } from "../../../helpers/golden-case.ts";
 import { editCluster } from "../../../helpers/oracle/edits.ts";
 import { generateCluster } from "../../../helpers/oracle/generate.ts";
 import { printCluster } from "../../../helpers/oracle/print.ts";
@@ -140,8 +141,17 @@ framework singularity on z[1..2] { port = 7100  environment { A = b }  on z2 { i
     const folder = temporaryFolder({ "c.mesos": source });
     cpSync(`${root}/fixtures/targets/singularity`, `${folder}/targets`, { recursive: true });
     const target = `${folder}/targets/singularity/target.json`;
-    writeFileSync(target, readFileSync(target, "utf8").replace('"reader": "json"', `"reader": "${reader}"`));
+    const changed = readFileSync(target, "utf8").replace('"reader": "json"', `"reader": "${reader}"`);
+    writeFileSync(target, changed.replace('"server",', '"server", "--port={setting:port}",'));
     expectUnchanged(await analysisIn(folder, "c.mesos", "targets"), reader);
+  });
+
+  test("with a secret that is an object in JSON", () => {
+    const { files, given } = goldenCaseInput(`${root}/fixtures/golden/configuration/mesos-dns-0.10.1-aventer.golden`);
+    const analysis = analysisOf(files, given);
+    expectUnchanged(analysis, "mesos-dns");
+    const services = recover(snapshotOf(analysis), analysis).nodes.flatMap((node) => node.services);
+    expect(services.find(({ name }) => name === "mesos-dns")?.options["refreshSeconds"]).toBe("120");
   });
 
   test("after a keystroke, which reuses the records", () => {
