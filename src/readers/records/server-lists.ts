@@ -3,7 +3,7 @@ import type { HostName } from "./compare-values.ts";
 import type { ServiceRecord } from "../../compiler/record/record.ts";
 import { peerPortsOf } from "../../compiler/record/server-address.ts";
 import { isServerKey, serverKey } from "../../compiler/record/server-line.ts";
-import { isAddress } from "../../compiler/record/value.ts";
+import { isAddress, isUnknownText } from "../../compiler/record/value.ts";
 
 export interface ServerPeers {
   readonly node: string;
@@ -18,7 +18,9 @@ export function peersOf(node: string, { id, options }: ServiceRecord, hostName: 
   const hosts = new Set<string>();
   const endpoints = new Set<string>();
   for (const [name, value] of Object.entries(options)) {
-    if (!isServerKey(name) || !isAddress(value)) continue;
+    if (!isServerKey(name)) continue;
+    if (isUnknownText(value)) return undefined;
+    if (!isAddress(value)) continue;
     // A server can list itself as 0.0.0.0.
     const host = hostName(name === serverKey(id) ? node : value.host);
     hosts.add(host);

@@ -75,7 +75,7 @@ function isNamed({ syntax }: Role): boolean {
   return syntax.kind !== "masters" && syntax.name !== undefined;
 }
 
-/** A snapshot doesn't name the first instance on a node, so such services are grouped by their state. */
+/** A snapshot of 0.11 or earlier doesn't name the first instance on a node, so such services are grouped by their state. */
 function listFormers(role: Role, { nodes }: ClusterRecord): readonly Former[] {
   const options = [...role.target.statePaths, serversOption(role) ?? ""];
   const locationOf = (service: ServiceRecord): readonly string[] =>

@@ -4,7 +4,7 @@
 //     main, port 2181                   core, port 2181                                core: a rename
 //     main, port 2181                   kafka, port 2182, and main, port 2181          main
 //     main, port 2181                   kafka, port 2182                               main, which was removed
-//     no name (a snapshot), port 2181   kafka, port 2182, and main, port 2181          main, because it has the port
+//     no name (old snapshot), port 2181 kafka, port 2182, and main, port 2181          main, because it has the port
 //
 // The servers of an ensemble share their data, so an ensemble is renamed only as a whole. So is a framework with state in
 // ZooKeeper; see renamed-frameworks.ts. The members of other roles share nothing, so they can be renamed one node at a time: an
@@ -65,7 +65,7 @@ function withNames(
   return { ...previous, nodes };
 }
 
-/** Snapshots and the oldest manifests name only the additional instances. */
+/** Snapshots of 0.11 and earlier, and the oldest manifests, name only the additional instances. */
 function recordedRole({ role, instance }: ServiceRecord): string | undefined {
   return role ?? instance;
 }

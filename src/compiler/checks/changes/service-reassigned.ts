@@ -104,7 +104,7 @@ function joinsEmpty({ member, own, owner, takesService }: Takeover, hosts: numbe
 const joiningHelp =
   "`mesosc apply` sets that data aside; if you deploy manually, stop the server and move its `version-2` directories away first";
 
-/** A snapshot doesn't name the first instance on a node, so the name of a removed role can be unknown. */
+/** A snapshot of 0.11 or earlier doesn't name the first instance on a node, so the name of a removed role can be unknown. */
 function titleOfOwner({ member, taken, owner }: Takeover): string {
   if (owner !== undefined) return titleOf(owner.role);
   const { kind } = member.role;

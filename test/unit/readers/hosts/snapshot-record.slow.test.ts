@@ -63,9 +63,12 @@ function changesSince(previous: ClusterRecord, current: Analysis): readonly stri
 /** The fields that aren't settings, which `compare` ignores. */
 function identities({ nodes }: ClusterRecord): Record<string, unknown> {
   const all = nodes.flatMap(({ name: node, address, os, services }) =>
-    services.map(({ name, program, role, instance, packaging, release, clients, ensembles }) => {
+    services.map(({ name, program, role, instance, packaging, release, clients, ensembles, aliasedServers }) => {
       const sorted = clients?.toSorted((left, right) => (left.name < right.name ? -1 : 1));
-      return [`${node} ${name}`, { address, os, program, role, instance, packaging, release, sorted, ensembles }];
+      return [
+        `${node} ${name}`,
+        { address, os, program, role, instance, packaging, release, sorted, ensembles, aliasedServers },
+      ];
     }),
   );
   return Object.fromEntries(all) as Record<string, unknown>;
@@ -167,6 +170,8 @@ framework singularity on z[1..2] { port = 7100  environment { A = b }  on z2 { i
     const analysis = analysisOf(`cluster c\n${servers}ensemble main on z* { jvm { heap = 1GB } }\nmasters on z*`);
     const previous = recover(snapshotOf(analysis, new Set(["z2"])), analysis);
     expect([changesSince(previous, analysis), verdict(previous, analysis)]).toEqual([[], []]);
+    const edited = analysisOf(`cluster c\n${servers}ensemble main on z* { jvm { heap = 2GB } }\nmasters on z*`);
+    expect(verdict(recover(snapshotOf(analysis, new Set(["z2"])), edited), edited)).toEqual([]);
   });
 });
 
