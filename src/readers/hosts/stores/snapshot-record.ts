@@ -64,9 +64,11 @@ function withUnread(nodes: readonly SavedNode[], cluster: Cluster, { daemons }: 
       const namesake = namesakes.get(`${facts.name} ${node.name}`) ?? namesakes.get(facts.name);
       const target = daemons.get(facts.program ?? namesake?.program ?? "");
       if (target === undefined) return [];
-      // An absent option would have its default.
+      // An absent option would have its default. `weight.N` stands for a family of options, and is never set itself.
       const version = facts.release ?? target.defaultRelease;
-      const defaults = [...target.options.keys()].filter((name) => defaultOf(target, version, name) !== undefined);
+      const defaults = [...target.options.keys()].filter(
+        (name) => !name.endsWith(".N") && defaultOf(target, version, name) !== undefined,
+      );
       return { program: target.name, instance: namesake?.instance, ...facts, ...forgetSettings(namesake, defaults) };
     });
     return { ...node, services: [...node.services, ...services] };
