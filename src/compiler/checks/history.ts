@@ -83,16 +83,14 @@ export function describeOrigin(origin: Origin): string {
   }
 }
 
-/** Adds a note to each finding about a change: the earlier state, and what to do if the change is intended. */
-export function withEarlierState(found: readonly Diagnostic[], history: History): readonly Diagnostic[] {
-  const { origin } = history;
-  if (origin === undefined) return found;
-  return found.map((diagnostic) => {
-    const { code, severity } = diagnostic.code;
-    const accept = `to accept the consequences, add \`# mesosc: allow ${code} REASON\` above this line`;
-    const lines = [`compared with ${describeOrigin(origin)}`, suggestRefresh(history), severity === "error" && accept];
-    return { ...diagnostic, note: lines.filter(Boolean).join("\n") };
-  });
+/** Adds a note to a finding about a change: the earlier state, and what to do if the change is intended. */
+export function withEarlierState(diagnostic: Diagnostic, history: History): Diagnostic {
+  if (history.origin === undefined || diagnostic.code.comparesCompiles !== true) return diagnostic;
+  const { code, severity } = diagnostic.code;
+  const accept = `to accept the consequences, add \`# mesosc: allow ${code} REASON\` above this line`;
+  const advice = diagnostic.allowed === undefined ? [suggestRefresh(history), severity === "error" && accept] : [];
+  const lines = [`compared with ${describeOrigin(history.origin)}`, ...advice];
+  return { ...diagnostic, note: lines.filter(Boolean).join("\n") };
 }
 
 function suggestRefresh({ origin, undo }: History): string | undefined {

@@ -40,9 +40,11 @@ export function judgeChange(history: History, subject: Subject, { digestFiles, i
   if (cluster === undefined) return review();
   const { record, origin } = history;
   const reviewWith = (findings: readonly Diagnostic[], judged: readonly string[]): Review => {
-    const found = [...withEarlierState(findings, history), ...reportUnreadable(history, cluster)];
+    const found = [...findings, ...reportUnreadable(history, cluster)].map(withJsonLocation);
     // A snapshot is updated before the rollout, which still needs the `allow` comments.
-    return review({ found: found.map(withJsonLocation), judged: origin?.kind === "snapshot" ? [] : judged });
+    const { diagnostics, allowed, valid } = review({ found, judged: origin?.kind === "snapshot" ? [] : judged });
+    const withNote = (each: Diagnostic): Diagnostic => withEarlierState(each, history);
+    return { diagnostics: diagnostics.map(withNote), allowed: allowed.map(withNote), valid };
   };
   if (record === undefined) return reviewWith([], []);
 
@@ -101,6 +103,8 @@ export function canForce({ valid, diagnostics, settings }: Analysis): boolean {
 export function forced(analysis: Analysis): Report {
   if (!canForce(analysis)) return analysis;
   const { diagnostics, allowed } = analysis;
-  const accepted = diagnostics.filter(isError).map((each) => ({ ...each, allowed: "--set unsafe=true" }));
+  const accepted = diagnostics
+    .filter(isError)
+    .map((each) => ({ ...each, allowed: "--set unsafe=true", note: undefined }));
   return { diagnostics: diagnostics.filter((each) => !isError(each)), allowed: [...allowed, ...accepted] };
 }

@@ -79,8 +79,11 @@ export function undoAdvice(file: string, output: string, flags: Flags): string {
   const repeat = (flag: string): readonly string[] => repeated(flags, flag).flatMap((value) => [`--${flag}`, value]);
   const format = single(flags, "format") === "tar" ? ["--format", "tar"] : [];
   const words = ["compile", file, "-o", output, ...format, ...repeat("targets"), ...repeat("node"), "--undeployed"];
-  const variables = repeated(flags, "define").length > 0 ? " with the same -D flags" : "";
-  return `run \`mesosc ${words.map(quoteShell).join(" ")}\`${variables}`;
+  const same = [
+    ...(file === "-" ? ["standard input"] : []),
+    ...(repeated(flags, "define").length > 0 ? ["-D flags"] : []),
+  ];
+  return `run \`mesosc ${words.map(quoteShell).join(" ")}\`${same.length === 0 ? "" : ` with the same ${same.join(" and ")}`}`;
 }
 
 /** Calls `read` again if one of the files has changed. The result is undefined if none of them exists. */

@@ -2,8 +2,6 @@
 import { resolve } from "node:path";
 import { analyze, type AnalysisInput, type Comparison } from "../../compiler/analysis.ts";
 import { describe, helpWithNote } from "../../compiler/diagnostics/describe.ts";
-import { comparingWith } from "../../operations/plan/verdict.ts";
-import { fileDigestsOf } from "../../operations/output/node-trees.ts";
 import { comparesStates, isError } from "../../compiler/reporting.ts";
 import { interrupted } from "../../compiler/emit/output-codes.ts";
 import type { Access } from "../../compiler/emit/output-folder.ts";
@@ -95,7 +93,10 @@ export async function compile(input: Input & { readonly output?: string }): Prom
   const complete = withDefaults(input);
   const { folder } = complete;
   const history = input.output === undefined ? undefined : await readHistory(resolve(folder, input.output), "read");
-  const request = { ...(await readInput(complete, realDisk, { needsSecrets: true })), comparison: comparing(history) };
+  const request = {
+    ...(await readInput(complete, realDisk, { needsSecrets: true })),
+    comparison: await comparing(history),
+  };
   const { result, trees } = compileResult(analyze(request));
   return {
     ...result,
@@ -143,7 +144,7 @@ async function rejectUnsafeChanges(request: AnalysisInput, directory: string, fo
   // The writer reports a damaged directory, or replaces it.
   const history = await readHistory(directory, "write", force).catch(() => undefined);
   if (history?.record === undefined) return;
-  const errors = analyze({ ...request, comparison: comparing(history) })
+  const errors = analyze({ ...request, comparison: await comparing(history) })
     .diagnostics.filter(comparesStates)
     .filter(isError);
   if (errors.length === 0) return;
@@ -155,8 +156,12 @@ async function rejectUnsafeChanges(request: AnalysisInput, directory: string, fo
   );
 }
 
-function comparing(history: History | undefined): Comparison | undefined {
-  return history && comparingWith([history], { digestFiles: fileDigestsOf });
+/** The planner is loaded only if there is an earlier state. */
+async function comparing(history: History | undefined): Promise<Comparison | undefined> {
+  if (history === undefined) return undefined;
+  const { comparingWith } = await import("../../operations/plan/verdict.ts");
+  const { fileDigestsOf } = await import("../../operations/output/node-trees.ts");
+  return comparingWith([history], { digestFiles: fileDigestsOf });
 }
 
 /** An interrupted compile is only a notice, because `write` repairs the directory, and then compares with it. */
