@@ -137,6 +137,9 @@ export function isRecordText(value: RecordValue): value is RecordText {
   return typeof value === "string" || value instanceof Secret || value instanceof SecretDigest;
 }
 
+/** The value of a setting in a file that can't be read. Unlike a missing secret, the setting may also have been unset. */
+export const unreadValue = Secret.missing("setting in the snapshot");
+
 /** Whether a missing secret makes even the kind of the value unknown. */
 export function isUnknownText(value: RecordValue | undefined): boolean {
   return value !== undefined && isRecordText(value) && !isKnown(value);

@@ -8,7 +8,7 @@ import { isKnown, revealOutline, Secret, SecretDigest } from "../../../support/s
 /** A mask has blanks and parentheses, which would change how a script is parsed. This word replaces it. */
 const masked = "masked7f3c9a1e";
 
-export const unknown = Secret.missing("value in the snapshot");
+const unknown = Secret.missing("value in the snapshot");
 
 export function withPlaceholders(content: string): string {
   // The credentials in a URL are a user and a password.

@@ -8,12 +8,11 @@ import { membersOf, type Cluster } from "../../../compiler/model/cluster.ts";
 import type { ClusterRecord, NodeRecord, ServiceRecord } from "../../../compiler/record/record.ts";
 import { recordOf } from "../../../compiler/record/record-of.ts";
 import { parseServerId } from "../../../compiler/record/server-line.ts";
-import { defaultOf, isAddress } from "../../../compiler/record/value.ts";
+import { isAddress, unreadValue } from "../../../compiler/record/value.ts";
 import type { Targets } from "../../../compiler/targets/target.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { memoize, memoizeByText } from "../../../support/memoize.ts";
 import { inferRoles } from "../../compat/hosts/stores/snapshot-roles.ts";
-import { unknown } from "./snapshot-masks.ts";
 import { readNodes, type SavedNode } from "./snapshot-services.ts";
 
 /**
@@ -65,11 +64,8 @@ function withUnread(nodes: readonly SavedNode[], cluster: Cluster, { daemons }: 
       const target = daemons.get(facts.program ?? namesake?.program ?? "");
       if (target === undefined) return [];
       // An absent option would have its default. `weight.N` stands for a family of options, and is never set itself.
-      const version = facts.release ?? target.defaultRelease;
-      const defaults = [...target.options.keys()].filter(
-        (name) => !name.endsWith(".N") && defaultOf(target, version, name) !== undefined,
-      );
-      return { program: target.name, instance: namesake?.instance, ...facts, ...forgetSettings(namesake, defaults) };
+      const options = [...target.options.keys()].filter((name) => !name.endsWith(".N"));
+      return { program: target.name, instance: namesake?.instance, ...facts, ...forgetSettings(namesake, options) };
     });
     return { ...node, services: [...node.services, ...services] };
   });
@@ -81,11 +77,11 @@ function forgetSettings(
   more: readonly string[] = [],
 ): Pick<ServiceRecord, "options" | "environment" | "jvm"> {
   const { options = {}, environment = {}, jvm = [] } = service ?? {};
-  const forget = (names: readonly string[]) => Object.fromEntries(names.map((name) => [name, unknown]));
+  const forget = (names: readonly string[]) => Object.fromEntries(names.map((name) => [name, unreadValue]));
   return {
     options: forget([...Object.keys(options), ...more]),
     environment: forget(Object.keys(environment)),
-    jvm: jvm.map(() => unknown),
+    jvm: jvm.map(() => unreadValue),
   };
 }
 
