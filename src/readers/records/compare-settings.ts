@@ -7,7 +7,7 @@ import type { DaemonTarget } from "../../compiler/targets/target.ts";
 import type { RecordValue, ServiceRecord } from "../../compiler/record/record.ts";
 import { findCounterpart } from "../../compiler/link/roles/option-lookup.ts";
 import { printSettingName, singleSetting, type SettingName } from "./setting-name.ts";
-import { defaultOf, impliedValue, isIdentical } from "../../compiler/record/value.ts";
+import { defaultOf, impliedValue, isIdentical, unreadValue } from "../../compiler/record/value.ts";
 import { isSameValue, withHosts, type HostName, normalizeMemoryFlags, listMissingSecrets } from "./compare-values.ts";
 
 /** A changed setting. A value is undefined if the setting is unset and has no default. */
@@ -76,6 +76,7 @@ function compareValues(
   before: RecordValue | undefined,
   after: RecordValue | undefined,
 ): "same" | "different" | "unknown" {
+  if (before === unreadValue) return "unknown";
   if (before === undefined || after === undefined) return "different";
   const isSame = isSameValue(before, after);
   if (isSame === undefined) return "unknown";

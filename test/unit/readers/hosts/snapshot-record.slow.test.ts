@@ -166,6 +166,12 @@ framework singularity on z[1..2] { port = 7100  environment { A = b }  on z2 { i
     expect(second).toBe(first);
   });
 
+  test("with files that can't be read", () => {
+    const analysis = analysisOf(`cluster c\n${servers}ensemble main on z*`);
+    const withoutFiles = snapshotOf(analysis).replaceAll(/\n(?:file|link) .*\n(?: .*\n)*/g, "");
+    expect(changesSince(recover(withoutFiles, analysis), analysis)).toEqual([]);
+  });
+
   test("in a partial snapshot", () => {
     const analysis = analysisOf(`cluster c\n${servers}ensemble main on z* { jvm { heap = 1GB } }\nmasters on z*`);
     const previous = recover(snapshotOf(analysis, new Set(["z2"])), analysis);
