@@ -15,7 +15,6 @@ import type { CompilerHost } from "./link/values/compiler-host.ts";
 import { withCutValues } from "./link/values/cut-values.ts";
 import { withJsonLocation } from "./link/values/json-file.ts";
 import type { CheckedCluster, Cluster } from "./model/cluster.ts";
-import type { ClusterRecord } from "./record/record.ts";
 import { isError, isOwnError, report, type ChangeFindings, type RawDiagnostics, type Report } from "./reporting.ts";
 import { noSettings, type Settings } from "./settings/settings.ts";
 import type { FileSyntax } from "./syntax/syntax.ts";
@@ -126,7 +125,7 @@ function analyzeUnmasked(input: AnalysisInput): Analysis {
   const history =
     linked.cluster &&
     chooseEarlierState(comparison?.candidates ?? [], linked.cluster, targets, host.definitions.size > 0);
-  const { cluster, bases, raw } = check(parsed, linked, input, history?.record);
+  const { cluster, bases, raw } = check(parsed, linked, input);
   const review = (change?: ChangeFindings): Review => {
     const found = report(raw, change, files, linked, { ...input, settings });
     // Only now, because `allow` comments and mesosc.json decide which diagnostics are errors.
@@ -178,14 +177,13 @@ function check(
   parsed: Parsed,
   linked: Linked,
   input: AnalysisInput,
-  previous?: ClusterRecord,
   selected = checksOfOneState,
 ): Checked {
   const syntaxErrors = parsed.diagnostics.filter(isError);
   const cluster = parsed.areErrorsLocal ? dropRolesWithErrors(linked, parsed.files, syntaxErrors) : undefined;
   const fromSource = collectSourceDiagnostics(parsed, linked, input);
   const fromChecks =
-    cluster === undefined ? [] : selected.flatMap((each) => each.run(cluster, previous, input.host.pem));
+    cluster === undefined ? [] : selected.flatMap((each) => each.run(cluster, undefined, input.host.pem));
   const isComplete = cluster !== undefined && !fromSource.some(isError);
 
   // In an include cycle, two clusters could be each other's base.
@@ -236,6 +234,6 @@ export function findProblems(input: AnalysisInput): Problems {
   const { files, includes } = parsed;
   const linked = link({ files, includes, mainSource: input.main.source }, input.targets, input.host);
   const applicable = checksOfOneState.filter(({ existingFiles }) => existingFiles !== false);
-  const { cluster, raw } = check(parsed, linked, input, undefined, applicable);
+  const { cluster, raw } = check(parsed, linked, input, applicable);
   return { cluster, diagnostics: [...raw.fromSource, ...raw.fromChecks] };
 }

@@ -1,9 +1,11 @@
 // Decides which diagnostics are reported, by applying `allow` comments and the severities in mesosc.json.
 import { applyAllows } from "./checks/apply-allows.ts";
+import myidChanged from "./checks/changes/myid-changed.ts";
 import { checks, checksOfChanges } from "./checks/checks.ts";
 import ensembleOutdated from "./checks/clients/ensemble-outdated.ts";
 import { comparisonSkipped, portShared, stateShared } from "./checks/codes.ts";
 import { relocate } from "./checks/inherited/relocate.ts";
+import myidPositional from "./checks/zookeeper/myid-positional.ts";
 import { knownCodes } from "./codes.generated.ts";
 import type { Code, Diagnostic } from "./diagnostics/code.ts";
 import { sortDiagnostics } from "./diagnostics/sort.ts";
@@ -62,7 +64,8 @@ export function report(
   const isAccepted = ({ code }: Diagnostic): boolean =>
     code.isAssumption === true &&
     (typeof acceptsAssumptions === "boolean" ? acceptsAssumptions : acceptsAssumptions.includes(code.code));
-  const diagnostics = unsuppressed.filter((each) => !isAccepted(each)).map(raisePublicPassword);
+  const relevant = unsuppressed.filter((each) => !isAccepted(each)).map(raisePublicPassword);
+  const diagnostics = preferChangedIds(relevant, settings);
   // mesosc.json can lower an error, so that files are generated in spite of it.
   const clashes = applySeverities(diagnostics, settings).some(isOwnError) ? [] : raw.findFileClashes();
   const reported = applySeverities([...diagnostics, ...clashes, ...missingSecrets(linked, options)], settings);
@@ -74,6 +77,16 @@ export function report(
     diagnostics: sortDiagnostics(hideInformationIfErrors([...settings.diagnostics, ...reinstated, ...reported])),
     allowed: applySeverities(stillAllowed, settings),
   };
+}
+
+/**
+ * After `zk[1..3]` became `zk[1,3,4]`, `myid-changed` has the IDs that `myid-positional` can only ask for. If the change is allowed,
+ * the new IDs must still be stated, because the file has to pass without this earlier state too.
+ */
+function preferChangedIds(diagnostics: readonly Diagnostic[], settings: Settings): readonly Diagnostic[] {
+  const changed = diagnostics.filter(({ code }) => code.code === myidChanged.code);
+  if (!applySeverities(changed, settings).some(isError)) return diagnostics;
+  return diagnostics.filter(({ code }) => code.code !== myidPositional.code);
 }
 
 /** A password that can't become a secret is an error. The linker reports it with a lower severity, so that a comment can allow it. */

@@ -57,7 +57,7 @@ interface Rule extends Omit<Code, "message" | "label" | "help"> {
 export interface Check extends Rule, Omit<Code<Finding>, "existingFiles"> {
   /** Only runs where certificates can be read. */
   readonly readsCertificates?: true;
-  /** `previous` is the deployed state, if it is known. */
+  /** Only the checks of changes read `previous`, the earlier state. */
   run(cluster: Cluster, previous?: ClusterRecord, pem?: PemReader): readonly Diagnostic[];
 }
 
@@ -67,7 +67,7 @@ export interface Check extends Rule, Omit<Code<Finding>, "existingFiles"> {
  */
 type Find<Of extends readonly unknown[]> = (...of: Of) => Iterable<Finding | Diagnostic>;
 
-export function declareCheck({ run, ...rule }: Rule & { readonly run: Find<[Cluster, ClusterRecord?]> }): Check {
+export function declareCheck({ run, ...rule }: Rule & { readonly run: Find<[Cluster]> }): Check {
   return makeCheck(rule, run);
 }
 

@@ -58,7 +58,7 @@ interface IdChange {
 }
 
 /** `previous` has the earlier IDs by node name. */
-export function changedIds({ servers }: Ensemble, previous: ReadonlyMap<string, number>): readonly IdChange[] {
+function changedIds({ servers }: Ensemble, previous: ReadonlyMap<string, number>): readonly IdChange[] {
   return servers.flatMap(({ id, member }) => {
     const node = member?.node.name ?? "";
     const from = previous.get(node);

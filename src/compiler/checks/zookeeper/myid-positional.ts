@@ -5,9 +5,7 @@ import type { Ensemble } from "../../model/cluster.ts";
 import { blockSetting } from "../../model/member-settings.ts";
 import { nodeNames } from "../../model/role-title.ts";
 import { selectorSpan } from "../../model/spans.ts";
-import { changedIds, keptIds } from "../changes/myid-changed.ts";
-import { previousIds } from "../changes/previous.ts";
-import { withCurrentRoles } from "../changes/renamed-roles.ts";
+import { keptIds } from "../changes/myid-changed.ts";
 import { declareCheck } from "../check.ts";
 import { addSetting } from "../fixes.ts";
 import { numbersInNames } from "./myid-unstable.ts";
@@ -31,14 +29,11 @@ ensemble main on m[2..4]
                  ^^^^^^^ IDs follow the order of the selector
 masters on m*`,
   good: ["main on m[2..4]", "main on m[2..4] { ids = { m2: 1, m3: 2, m4: 3 } }"],
-  *run(cluster, previous) {
+  *run(cluster) {
     const allServers = cluster.ensembles.flatMap(({ members }) => nodeNames(members));
     for (const ensemble of cluster.ensembles) {
       const found = findUncertainId(ensemble, allServers);
       if (found === undefined) continue;
-      // `myid-changed` reports this edit, with the IDs that the servers really had.
-      const deployed = previous && previousIds(ensemble, cluster, withCurrentRoles(cluster, previous));
-      if (deployed !== undefined && changedIds(ensemble, deployed).length > 0) continue;
       const positions = keptIds(ensemble, new Map());
       const byName = keptIds(ensemble, numbersInNames(ensemble.servers));
       const written = blockSetting(ensemble, "ids")?.value?.span;

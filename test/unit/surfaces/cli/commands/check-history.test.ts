@@ -49,9 +49,12 @@ test("standard input is compared with out/ in the working directory", async () =
   expect((await mesosc(["check", "-"], { folder: path("."), input: after })).results).toContain("myid-changed");
 });
 
-test("a comment allows the error", async () => {
+test("a comment allows the error, but the new IDs have to be stated, as they must after the next compile", async () => {
   const { codes, path } = await renumbered();
-  writeFileSync(path("c.mesos"), after.replace("zk*", "zk* # mesosc: allow myid-changed never deployed"));
+  const allowed = after.replace("zk*", "zk* # mesosc: allow myid-changed never deployed");
+  writeFileSync(path("c.mesos"), allowed);
+  expect(await codes()).toEqual(["myid-positional"]);
+  writeFileSync(path("c.mesos"), allowed.replace("zk*", "zk* { ids = { zk2: 1, zk3: 2, zk4: 3 } }"));
   expect(await codes()).toEqual([]);
 });
 
