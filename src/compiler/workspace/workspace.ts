@@ -161,7 +161,7 @@ function createHost(request: AnalysisRequest, main: FoundFile): CompilerHost {
 }
 
 /** `depth` ends a cycle of symbolic links. */
-function filesBelow(disk: Disk, directory: string, depth = 4): readonly string[] {
+export function filesBelow(disk: Disk, directory: string, depth = 4): readonly string[] {
   return disk.entries(directory).flatMap(({ name, kind }) => {
     if (kind === "file") return name;
     const below = depth === 0 || name.startsWith(".") ? [] : filesBelow(disk, resolve(directory, name), depth - 1);

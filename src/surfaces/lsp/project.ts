@@ -1,6 +1,7 @@
 // The clusters of a workspace. Each is analyzed on first use after a change.
 import { analyze, type Analysis, type AnalysisInput, type Comparison } from "../../compiler/analysis.ts";
 import { isOwnError } from "../../compiler/reporting.ts";
+import { filesBelow } from "../../compiler/workspace/workspace.ts";
 import type { Disk } from "../../support/disk.ts";
 import type { FoundFile } from "../../compiler/link/includes.ts";
 import { resolveReference, readReference } from "../../compiler/workspace/cluster-files.ts";
@@ -83,6 +84,7 @@ export function createProject({ disk, documents, files, settingsOf, environment,
         secret: (kind, name, from) => (kind === "env" ? environment[name] : read(name, from)),
         file: read,
         nameFile: (path, from) => ({ uri: files.uri(resolveReference(path, from.name, main)), name: path }),
+        filesBelow: (directory, from) => filesBelow(disk, resolveReference(directory, from.name, main)),
         definitions,
         pem: disk.pem,
       },
