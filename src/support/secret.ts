@@ -231,18 +231,20 @@ export function isSameText(left: Text, right: Text): boolean {
 }
 
 /**
- * Whether two files differ whatever their missing secrets are, as two lists of users do. That can only be decided if no secret
- * can span lines: each one is between double quotes, or follows a name as in `principal SECRET`.
+ * Whether two files differ whatever their missing secrets are, as two lists of users do. That can only be decided if one file
+ * has no secret that can span lines: each one is between double quotes, or follows a name as in `principal SECRET`.
  */
 export function differInKnownText(left: Text, right: Text): boolean {
   const [first = [], second = []] = [left, right].map((text) => revealOutline(text).split("\n").map(knownParts));
   const isBounded = (parts: readonly string[]): boolean =>
     parts.slice(0, -1).every((part, index) => part.endsWith('"') && parts[index + 1]?.startsWith('"')) ||
     (parts.length === 2 && /^\S+ $/.test(parts.join("")) && parts[1] === "");
-  if (![...first, ...second].every(isBounded)) return false;
   // A line with a secret is known up to that secret.
   const fits = ([start = "", ...rest]: readonly string[], [other = ""]: readonly string[]): boolean =>
     rest.length === 0 ? other === start : other.startsWith(start);
+  const lacksLineOf = (file: typeof first, other: typeof first): boolean =>
+    file.every(isBounded) && other.some((line) => line.length === 1 && !file.some((own) => fits(own, line)));
+  if (![...first, ...second].every(isBounded)) return lacksLineOf(first, second) || lacksLineOf(second, first);
   return (
     first.length !== second.length ||
     first.some((line, index) => !fits(line, second[index] ?? []) && !fits(second[index] ?? [], line))

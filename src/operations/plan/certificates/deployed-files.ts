@@ -8,7 +8,7 @@ import type { Cluster } from "../../../compiler/model/cluster.ts";
 import type { ServiceChange } from "../../../readers/records/compare.ts";
 import type { Change } from "../../../readers/records/compare-settings.ts";
 import { certificateId, storeFiles, storesOf } from "../../../compiler/record/tls-stores.ts";
-import { SecretDigest } from "../../../support/secret.ts";
+import { Secret, SecretDigest } from "../../../support/secret.ts";
 import { PemFile, truststoreOf } from "./pem-file.ts";
 
 /** The CA's key, temporary files, and the clients' files. */
@@ -24,7 +24,13 @@ export function withDeployedFiles(
   let found: Candidates | undefined;
   const resolve = (change: Change, { target, previous }: ServiceChange): Change => {
     const { name, before } = change;
-    if (!storeFiles(target).has(name) || !(before instanceof SecretDigest)) return change;
+    if (!storeFiles(target).has(name)) return change;
+    // A revision or a snapshot has the removed file or its mask, but a rollout could only get that file from the directory.
+    if (before instanceof Secret && change.after === undefined) {
+      const { files } = (found ??= candidates(services, cluster, host));
+      return files.length > 0 ? change : { ...change, before: before.digestWith(() => "") };
+    }
+    if (!(before instanceof SecretDigest)) return change;
     const { truststores, files } = (found ??= candidates(services, cluster, host));
     // All digests come with the same key, so any one of them can hash the files. Without the key, no lookup matches.
     byDigest ??= new Map([...truststores.values(), ...files].map((file) => [before.digestFor(file), file]));

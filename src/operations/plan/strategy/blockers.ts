@@ -3,10 +3,10 @@ import type { TransitionRule } from "../../../compiler/catalog/option.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { majority } from "../../../compiler/model/voters.ts";
 import { storeFiles } from "../../../compiler/record/tls-stores.ts";
-import { SecretDigest } from "../../../support/secret.ts";
+import { Secret, SecretDigest } from "../../../support/secret.ts";
 import { copiesState, voterChange, affectedWeights } from "./membership.ts";
 import { isDemoted, isPromoted } from "../changes/observers.ts";
-import { settingsIn, type Phase } from "./phase.ts";
+import { settingsIn, type InterimSetting, type Phase } from "./phase.ts";
 import type { PlannedChange } from "../changes/planned-change.ts";
 
 export interface Blocker {
@@ -96,10 +96,18 @@ function* twoMajorities(changes: readonly PlannedChange[]): Iterable<Blocker> {
   };
 }
 
-/** A phase can't keep a removed secret, because the record has only its digest. */
+/**
+ * A phase can't keep a removed secret, because the state file has only its digest. That also decides the verdict if a revision or a
+ * snapshot has the secret or its mask. Keys and certificates are looked up by `withDeployedFiles`.
+ */
 function removedSecrets(changes: readonly PlannedChange[], phases: readonly Phase[]): readonly Blocker[] {
-  const settings = phases.flatMap((phase) => changes.flatMap((change) => settingsIn(phase, change)));
-  const names = new Set(settings.filter(({ value }) => value instanceof SecretDigest).map(({ name }) => name));
+  const unavailable = (phase: Phase, change: PlannedChange): readonly InterimSetting[] =>
+    settingsIn(phase, change).filter(
+      ({ name, value }) =>
+        value instanceof SecretDigest || (value instanceof Secret && !storeFiles(change.target).has(name)),
+    );
+  const settings = phases.flatMap((phase) => changes.flatMap((change) => unavailable(phase, change)));
+  const names = new Set(settings.map(({ name }) => name));
   const facts = phases.flatMap((phase) => phase.facts);
   return [...names].map((name) => {
     const first = facts.find(({ keeps }) => keeps?.includes(name))?.beforeRemoval;
