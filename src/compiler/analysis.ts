@@ -173,12 +173,7 @@ interface Checked {
 }
 
 /** Runs the checks on the roles that were parsed and linked without errors, and compares the cluster with its bases. */
-function check(
-  parsed: Parsed,
-  linked: Linked,
-  input: AnalysisInput,
-  selected = checksOfOneState,
-): Checked {
+function check(parsed: Parsed, linked: Linked, input: AnalysisInput, selected = checksOfOneState): Checked {
   const syntaxErrors = parsed.diagnostics.filter(isError);
   const cluster = parsed.areErrorsLocal ? dropRolesWithErrors(linked, parsed.files, syntaxErrors) : undefined;
   const fromSource = collectSourceDiagnostics(parsed, linked, input);

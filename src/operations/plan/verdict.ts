@@ -8,9 +8,11 @@
 //     `dataDir` changes             information[state-moved]        compiler/checks/changes; the rollout moves the data
 import type { Analysis, Comparison, Review, Subject } from "../../compiler/analysis.ts";
 import { checksOfChanges } from "../../compiler/checks/checks.ts";
+import { comparisonSkipped } from "../../compiler/checks/codes.ts";
 import { reportUnreadable, withEarlierState, type Candidate, type History } from "../../compiler/checks/history.ts";
 import { helpText } from "../../compiler/diagnostics/advice.ts";
 import { diagnose, type Diagnostic } from "../../compiler/diagnostics/code.ts";
+import { formatList } from "../../compiler/diagnostics/wording.ts";
 import { withJsonLocation } from "../../compiler/link/values/json-file.ts";
 import type { CheckedCluster, Cluster } from "../../compiler/model/cluster.ts";
 import type { ClusterRecord } from "../../compiler/record/record.ts";
@@ -18,6 +20,7 @@ import { changeCodes, isError, type Report } from "../../compiler/reporting.ts";
 import { memoize } from "../../support/memoize.ts";
 import type { DigestFiles } from "./changes/file-changes.ts";
 import { listReassignedData } from "./changes/node-findings.ts";
+import { listUndecided } from "./changes/undecided.ts";
 import { wayUnsafe } from "./codes.ts";
 import { scheduleChange, type Schedule } from "./schedule.ts";
 import { downtimeBlocker } from "./steps/downtime.ts";
@@ -59,8 +62,18 @@ export function judgeChange(history: History, subject: Subject, { digestFiles, i
   const schedule = (digests?: DigestFiles): Schedule => scheduleOf(record, valid, subject, digests);
   const comparesFiles =
     isPlanned === true || valid.roles.some((role) => downtimeBlocker(role, schedule().downtime) !== undefined);
-  const { problems } = schedule(comparesFiles && origin?.kind !== "snapshot" ? digestFiles : undefined);
-  return reviewWith([...findings, ...reassignedData(allowed), ...problems], changeCodes);
+  const scheduled = schedule(comparesFiles && origin?.kind !== "snapshot" ? digestFiles : undefined);
+
+  // 3. Report the values that could have changed the verdict, but weren't compared. A plan lists them itself.
+  const skipped = isPlanned === true ? [] : reportUndecided(listUndecided(scheduled, subject.targets), valid);
+  return reviewWith([...findings, ...reassignedData(allowed), ...scheduled.problems, ...skipped], changeCodes);
+}
+
+function reportUndecided(settings: readonly string[], { span }: Cluster): readonly Diagnostic[] {
+  if (settings.length === 0) return [];
+  const message = `${formatList(settings)} can't be compared with the earlier state, so an unsafe change wouldn't be detected`;
+  const help = "if you have changed a password or a CA, run `mesosc plan` with the state file and the secrets";
+  return [diagnose(comparisonSkipped, span, { message, label: "not fully compared", help })];
 }
 
 const codesOfChecks = checksOfChanges.map(({ code }) => code);
