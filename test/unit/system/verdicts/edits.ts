@@ -1,0 +1,197 @@
+// The edits whose verdicts are compared: a list that reaches every reason to block a change, and generated ones.
+import { isDeepStrictEqual } from "node:util";
+import { exampleCaCertificate, exampleKeyStore } from "../../../../src/compiler/checks/tls/example-certificate.ts";
+import { changeCodes } from "../../../../src/compiler/reporting.ts";
+import { analysisOf } from "../../../helpers/analyze.ts";
+import { badExamples } from "../../../helpers/examples.ts";
+import { editCluster } from "../../../helpers/oracle/edits.ts";
+import { generateCluster } from "../../../helpers/oracle/generate.ts";
+import { harmlessEdits, prepareFor } from "../../../helpers/oracle/harmless-edits.ts";
+import type { Cluster } from "../../../helpers/oracle/model.ts";
+import { printCluster } from "../../../helpers/oracle/print.ts";
+import { Random } from "../../../helpers/oracle/random.ts";
+import { clusterFile, pairedChanges, secrets, singleChanges, tlsChanges } from "../../operations/plan/order/changes.ts";
+import type { Change } from "../../operations/plan/order/changes.ts";
+
+/** The main file, cluster.mesos, comes first. */
+export type Files = Readonly<Record<string, string>>;
+
+export interface Edit {
+  readonly name: string;
+  readonly before: Files;
+  readonly after: Files;
+  /** Whether the CA is replaced too, and what happens to the keys that are deployed. */
+  readonly newCa?: "keys kept" | "keys lost";
+  /** Set if the verdict is known in advance. */
+  readonly isBlocked?: boolean;
+}
+
+/** The `env:` secrets of all edits. */
+export const environment: Readonly<Record<string, string>> = Object.assign(
+  { PASSWORD: "long-enough-password", KEYSTORE: exampleKeyStore },
+  secrets,
+  ...badExamples.filter(({ code }) => changeCodes.includes(code.code)).map(({ given }) => given.environment),
+);
+
+/** An edit that replaces each key of `replacements` in `source` with its value. */
+function replacing(name: string, isBlocked: boolean, source: string, replacements: Files): Edit {
+  let edited = source;
+  for (const [from, to] of Object.entries(replacements)) edited = edited.replaceAll(from, to);
+  return { name, isBlocked, before: { "cluster.mesos": source }, after: { "cluster.mesos": edited } };
+}
+
+/** Makes the edit in a base, and judges it in an environment that amends the base. */
+function inBase({ name, before, after, ...rest }: Edit): Edit {
+  const amending = ({ "cluster.mesos": base = "" }: Files): Files => ({
+    "cluster.mesos": `include "base.mesos"
+amend cluster staging
+amend node m[1..3] at 10.5.0.[11..13]
+amend node a[1..3] at 10.5.0.[21..23]
+`,
+    "base.mesos": base,
+  });
+  return { ...rest, name: `${name} in a base`, before: amending(before), after: amending(after) };
+}
+
+function fromChange({ name, before, after }: Change): Edit {
+  return { name, before: { "cluster.mesos": clusterFile(before) }, after: { "cluster.mesos": clusterFile(after) } };
+}
+
+function exampleOf(code: string): Edit {
+  const { texts = {}, given } = badExamples.find((each) => each.code.code === code) ?? {};
+  return { name: `the example of ${code}`, before: { "cluster.mesos": given?.previous ?? "" }, after: texts };
+}
+
+function changeNamed(name: string): Edit {
+  const change = [...singleChanges, ...pairedChanges].find((each) => each.name === name);
+  if (change === undefined) throw new Error(`no change is named "${name}"`);
+  return fromChange(change);
+}
+
+const zookeeper = (settings = ""): string => `cluster zk { os = debian13  firewall = nftables }
+node zk[1..3] at 10.0.0.[11..13]
+ensemble main on zk* { ${settings} }
+client operators at 10.9.0.0/24 { uses = [main] }
+`;
+
+const mesos = `cluster prod { os = debian12  firewall = nftables  versions { mesos = 1.11.0-0.9.0  marathon = 1.9.109 } }
+node m[1..3] at 10.0.0.[11..13]
+node a[1..3] at 10.0.0.[21..23]
+ensemble main on m*
+masters on m*
+agents on a*
+framework marathon on m[1..2]
+client operators at 10.9.0.0/24 { uses = [masters, tasks, marathon] }
+`;
+
+const external = mesos.replace("main on m*", 'main { servers = ["10.1.0.1:2181", "10.1.0.2:2181", "10.1.0.3:2181"] }');
+const ports = "clientPort = 2182  peerPort = 2889  electionPort = 3889";
+const standalone = (node: string): string => `ensemble old-${node} on ${node} # mesosc: allow ensemble-single a test\n`;
+const separate = ["z1", "z2", "z3"].map(standalone).join("");
+const hosts = "cluster c { os = debian12 }\nnode z[1..3] at 10.0.0.[1..3]\n";
+const twoEnsembles = `${hosts}ensemble main on z*\nensemble b on z* { ${ports} }\n`;
+const withTls = mesos.replaceAll(/ on (?:\w\*|m\[1..2])$/gm, "$& { tls = true }");
+const ownTls = `sslQuorum = true
+  ssl.quorum.keyStore.location = secret("env:KEYSTORE")
+  ssl.quorum.trustStore.location = file("ca.pem")`;
+const peers = 'peer_users { a = secret("env:A") }';
+const fiveServers = { "[1..3]": "[1..5]", "[11..13]": "[11..15]" };
+
+export const listedEdits: readonly Edit[] = [
+  replacing("Marathon is renamed", true, mesos, { "marathon on": "marathon as web on", "marathon]": "web]" }),
+  replacing("all servers get new addresses", true, zookeeper(), { "10.0.0.": "10.0.1." }),
+  replacing("all servers of an external ensemble are replaced", true, external, { "10.1.0.": "10.2.0." }),
+  replacing("an agent is rebuilt at a new address", false, mesos, { "[21..23]": "[21,22,33]" }),
+  replacing("two servers exchange their IDs", true, zookeeper(), { "zk*": "zk2, zk1, zk3" }),
+  ...["identity-changed", "majority-new", "principal-changed", "quorum-new", "role-changed", "upgrade-unsafe"].map(
+    exampleOf,
+  ),
+
+  // The planner's blockers.
+  inBase(replacing("the root cgroup changes", true, mesos, { "on a*": "on a* { cgroups_root = other }" })),
+  replacing("a weight changes", true, zookeeper('group.1 = "1:2:3"'), { '3"': '3"  weight.1 = 2' }),
+  replacing("the servers' password is removed", true, zookeeper(peers), { [peers]: "" }),
+  replacing("standalone servers are merged", true, hosts + separate, { [separate]: "ensemble main on z*\n" }),
+  replacing("an allowed ensemble takes over the data of another", true, twoEnsembles, {
+    "ensemble main on z*": "# mesosc: allow service-reassigned a test",
+  }),
+  replacing("a second ensemble is renamed", true, twoEnsembles, {
+    "b on z* {": 'c on z* { dataDir = "/var/lib/zookeeper-b" ',
+  }),
+  replacing("a restart outlasts a timeout", true, mesos.replace("m[1..2]", "m[1..2] { failover_timeout = 5s }"), {
+    "main on m*": "main on m* { maxClientCnxns = 99 }",
+  }),
+  changeNamed("authentication: optional → none; roles: batch → any"),
+
+  // Secrets and certificates.
+  changeNamed("authentication: all → other passwords"),
+  replacing("TLS is turned off", false, zookeeper("tls = true"), { "tls = true": "" }),
+  {
+    name: "TLS with the user's own files is turned off",
+    before: { "cluster.mesos": `${hosts}ensemble main on z* { ${ownTls} }\n`, "ca.pem": exampleCaCertificate },
+    after: { "cluster.mesos": `${hosts}ensemble main on z*\n` },
+    isBlocked: true,
+  },
+  { ...replacing("the CA is replaced, and its keys are lost", true, zookeeper("tls = true"), {}), newCa: "keys lost" },
+  {
+    ...replacing("the CA is replaced, and servers join", true, zookeeper("tls = true"), fiveServers),
+    newCa: "keys kept",
+  },
+];
+
+/** Variations of the listed edits, for a full run. */
+export const moreEdits: readonly Edit[] = [
+  ...["address-changed", "service-reassigned", "state-invalidated", "state-moved"].map(exampleOf),
+  changeNamed("versions: 0.28 → 1.4"),
+  changeNamed("ZooKeeper authentication: none → masters"),
+  replacing("the servers' password becomes a client's", true, zookeeper(peers), { peer_users: "users" }),
+  replacing("TLS is turned on for all roles", false, withTls.replaceAll("tls = true", "tls = false"), {
+    false: "true",
+  }),
+  replacing("TLS is turned off for all roles", false, withTls, { "tls = true": "" }),
+  { ...replacing("the CA is replaced", false, withTls, {}), newCa: "keys kept" },
+];
+
+function filesOf(cluster: Cluster): Files {
+  const { files, jsonFiles } = printCluster(cluster);
+  return { ...files, ...jsonFiles };
+}
+
+/** One or two edits that an operator makes, which may be mistakes. */
+function anyEdit(random: Random): Edit {
+  const original = generateCluster(random);
+  const { cluster, names } = editCluster(original, random);
+  return { name: names.join("; "), before: filesOf(original), after: filesOf(cluster) };
+}
+
+function harmlessEdit(random: Random): Edit {
+  const cluster = generateCluster(random);
+  const [name, edit] = random.pick(Object.entries(harmlessEdits));
+  const tag = prepareFor(edit, cluster, random);
+  const before = filesOf(cluster);
+  for (const role of cluster.roles.filter((each) => each.tag === tag)) edit.make(cluster, role, random);
+  return { name, before, after: filesOf(cluster), isBlocked: false };
+}
+
+/** A change that requires an order among the roles. */
+function orderedEdit(random: Random): Edit {
+  return fromChange(random.pick(random.pick([singleChanges, pairedChanges, pairedChanges, tlsChanges])));
+}
+
+const generators = [anyEdit, harmlessEdit, anyEdit, orderedEdit];
+
+/** Both versions of the cluster compile if there is no earlier state. */
+export function generateEdit(seed: number, index: number): Edit {
+  const random = new Random(`${seed}/${index}`);
+  const generator = generators[index % generators.length] ?? anyEdit;
+  for (;;) {
+    const edit = generator(random);
+    if (!isDeepStrictEqual(edit.before, edit.after) && compiles(edit.after) && compiles(edit.before)) return edit;
+  }
+}
+
+function compiles({ "hosts.json": addresses = "", ...files }: Files): boolean {
+  const { checked, diagnostics } = analysisOf(files, { environment, otherFiles: { "hosts.json": addresses } });
+  // The job requires a cluster without warnings, and mesosc.json can't turn this one off.
+  return checked !== undefined && !diagnostics.some(({ code }) => code.code === "requirement-unmet");
+}
