@@ -167,10 +167,17 @@ function missingSecrets(linked: Linked, { needsSecrets, settings, host }: Option
   return areRequired && host.withholdsSecrets !== true ? linked.missingSecrets.map(({ diagnostic }) => diagnostic) : [];
 }
 
-/** Notices would distract from the errors. */
+/** Notices would distract from the errors. Those about a change stay, because the verdict includes what wasn't compared. */
 export function hideInformationIfErrors(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
   if (!diagnostics.some(isError)) return diagnostics;
-  return diagnostics.filter(({ code, mayCauseErrors }) => code.severity !== "information" || mayCauseErrors === true);
+  return diagnostics.filter(
+    (each) => each.code.severity !== "information" || each.mayCauseErrors === true || isInVerdict(each),
+  );
+}
+
+/** A finding about a change, or a notice that something wasn't compared. */
+export function isInVerdict(diagnostic: Diagnostic): boolean {
+  return comparesStates(diagnostic) || diagnostic.code.code === comparisonSkipped.code;
 }
 
 export function isError({ code }: Diagnostic): boolean {

@@ -29,7 +29,7 @@ const inlineCode = /(?<!`)(`{1,3})(?!`)(.+?)(?<!`)\1(?!`)/g;
 /** Inline code can contain spaces. It starts a word, or follows punctuation, as in (`a b`). */
 const word = new RegExp(String.raw`(?:(?<![\p{L}\d])${inlineCode.source}|[^ ])+`, "gu");
 /** `GH-1` links to an issue, and a line of hyphens makes a heading. */
-const plainWord = /^(?!gh-\d|--)(?:[\p{L}\d'"%→…×–-]*|[\d.,]+|e\.g|i\.e)$/iu;
+const plainWord = /^(?!gh-\d|--)(?:[\p{L}\d'"%\u2192\u2026\u00D7\u2013-]*|[\d.,]+|e\.g|i\.e)$/iu;
 
 /**
  * Formats a message as one line of prose. Text in backticks remains inline code, and any word that could be markup becomes

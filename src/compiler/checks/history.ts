@@ -86,16 +86,16 @@ export function describeOrigin(origin: Origin): string {
 /** Adds a note to a finding about a change: the earlier state, and what to do if the change is intended. */
 export function withEarlierState(diagnostic: Diagnostic, history: History): Diagnostic {
   if (history.origin === undefined || diagnostic.code.comparesCompiles !== true) return diagnostic;
-  const { code, severity } = diagnostic.code;
-  const accept = `to accept the consequences, add \`# mesosc: allow ${code} REASON\` above this line`;
-  const advice = diagnostic.allowed === undefined ? [suggestRefresh(history), severity === "error" && accept] : [];
-  const lines = [`compared with ${describeOrigin(history.origin)}`, ...advice];
-  return { ...diagnostic, note: lines.filter(Boolean).join("\n") };
+  const advice = diagnostic.allowed === undefined ? adviceFor(diagnostic, history) : [];
+  return { ...diagnostic, note: [`compared with ${describeOrigin(history.origin)}`, ...advice].join("\n") };
 }
 
-function suggestRefresh({ origin, undo }: History): string | undefined {
-  if (origin?.kind !== "state file") return undo && `if that version was never deployed, ${undo}`;
-  return `if the change is already deployed, refresh that file with \`mesosc apply\`, or only its settings with \`mesosc status --save ${origin.directory}\``;
+function* adviceFor({ code: { code, severity } }: Diagnostic, { origin, undo }: History): Iterable<string> {
+  if (origin?.kind === "state file")
+    yield `if the change is already deployed, refresh that file with \`mesosc apply\`, or only its settings with \`mesosc status --save ${origin.directory}\``;
+  if (severity !== "error") return;
+  if (undo !== undefined) yield `if that version was never deployed, ${undo}`;
+  yield `to accept the consequences, add \`# mesosc: allow ${code} REASON\` above this line`;
 }
 
 /** Reports that the earlier state, or a part of it, can't be read. */

@@ -51,16 +51,9 @@ interface Block {
   readonly lines: readonly string[];
 }
 
-/** Masks the passwords that aren't secrets, such as one in a public setting. `name` is the last part of the path. */
-export type MaskFile = (content: string, name: string) => string;
-
 /** With `selected`, has only those nodes. */
-export function printSnapshot(
-  trees: ClusterTrees,
-  selected?: ReadonlySet<string>,
-  maskFile: MaskFile = maskPasswordsInFile,
-): string {
-  return printEntries(escapeText(trees.cluster), collectEntries(trees, selected, maskFile));
+export function printSnapshot(trees: ClusterTrees, selected?: ReadonlySet<string>): string {
+  return printEntries(escapeText(trees.cluster), collectEntries(trees, selected));
 }
 
 /** The order of the nodes in `all` doesn't matter, and so neither does the order of their declarations. */
@@ -101,13 +94,11 @@ function isSameSection(block: Block, previous: Block | undefined): boolean {
   return block.service === previous?.service && block.nodes.join(" ") === previous.nodes.join(" ");
 }
 
-function collectEntries(
-  trees: ClusterTrees,
-  selected: ReadonlySet<string> | undefined,
-  maskFile: MaskFile,
-): readonly Entry[] {
+function collectEntries(trees: ClusterTrees, selected: ReadonlySet<string> | undefined): readonly Entry[] {
   // The cache also makes equal files share one string.
-  const maskerFor = memoizeText((name) => memoizeText((content) => maskFile(withoutCertificates(content), name)));
+  const maskerFor = memoizeText((name) =>
+    memoizeText((content) => maskPasswordsInFile(withoutCertificates(content), name)),
+  );
   const shown = ({ path, content }: TreeFile): string =>
     maskerFor(path.slice(path.lastIndexOf("/") + 1))(mask(content));
   const isPartial = trees.nodeNames.some((name) => selected?.has(name) === false);
@@ -195,11 +186,6 @@ function blockOf(entries: readonly [Entry, ...Entry[]], printList: PrintNodes): 
     },
     lines: [...(isFact ? [] : [""]), headingOf(first), ...body, ...ending],
   };
-}
-
-/** The text depends only on the cluster, and not on the order of its declarations. */
-export function isSameSnapshot(left: string, right: string): boolean {
-  return left === right;
 }
 
 /** Also recognizes a snapshot that starts with a merge conflict. */

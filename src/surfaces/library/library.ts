@@ -6,9 +6,8 @@ import { plain } from "../../compiler/diagnostics/palette.ts";
 import type { CheckedCluster } from "../../compiler/model/cluster.ts";
 import type { Disk } from "../../support/disk.ts";
 import { generate } from "../../compiler/generate/generate.ts";
-import { isSameSnapshot, isSnapshot, printSnapshot } from "../../compiler/emit/snapshot.ts";
+import { isSnapshot, printSnapshot } from "../../compiler/emit/snapshot.ts";
 import { snapshotDifference } from "../../compiler/emit/snapshot-diff.ts";
-import { maskAsVersion07 } from "../../compiler/compat/emit/snapshot-masks.ts";
 import { withUnixLines } from "../../compiler/text/decode.ts";
 import { drawCluster, type DrawOptions } from "../graph/draw-cluster.ts";
 import type { ClusterTrees, NodeTree as Tree } from "../../compiler/generate/tree.ts";
@@ -16,8 +15,7 @@ import { format as formatSource } from "../../formatter/format.ts";
 import { readMain } from "../../compiler/workspace/cluster-files.ts";
 import { isClusterSource } from "../../compiler/workspace/cluster-source.ts";
 import { keepVerifiedFixes } from "../../compiler/workspace/verify-fixes.ts";
-import { comparisonSkipped } from "../../compiler/checks/codes.ts";
-import { comparesStates } from "../../compiler/reporting.ts";
+import { isInVerdict } from "../../compiler/reporting.ts";
 import { analyzeOnDisk, inputOnDisk, type AnalysisRequest } from "../../compiler/workspace/workspace.ts";
 import type { CheckResult } from "./check-result.ts";
 
@@ -144,7 +142,7 @@ export function requireChecked(analysis: Analysis): CheckedCluster {
   );
 }
 
-/** Like `compile --check`, accepts Windows line endings, and the masks of mesosc 0.6 and 0.7. Unsafe changes come first. */
+/** Like `compile --check`, accepts Windows line endings. Unsafe changes come first. */
 export async function differenceFrom(saved: string, input: CompleteInput, disk: Disk): Promise<string> {
   if (typeof saved !== "string")
     throw new TypeError('the snapshot must be a string: read its file with the encoding "utf8"');
@@ -157,14 +155,10 @@ export async function differenceFrom(saved: string, input: CompleteInput, disk: 
     const { comparingWith } = await import("../../operations/plan/verdict.ts");
     return analyzeAgain(alone, comparingWith([snapshotState(before)]));
   };
-  const trees = generate(alone.checked ?? requireChecked(await compare()));
-  const after = printSnapshot(trees);
-  if (isSameSnapshot(before, after) || isSameSnapshot(before, printSnapshot(trees, undefined, maskAsVersion07)))
-    return "";
+  const after = printSnapshot(generate(alone.checked ?? requireChecked(await compare())));
+  if (before === after) return "";
   const { diagnostics, allowed } = await compare();
-  const findings = [...diagnostics, ...allowed].filter(
-    (each) => comparesStates(each) || each.code.code === comparisonSkipped.code,
-  );
+  const findings = [...diagnostics, ...allowed].filter(isInVerdict);
   return [printText(findings, plain), snapshotDifference("snapshot", before, after)].filter(Boolean).join("\n");
 }
 

@@ -115,7 +115,7 @@ function plansFor(template: string, setting: string): readonly Plan[] {
 function planOf(before: string, after: string): readonly Plan[] {
   const previous = analysisOf(before).cluster;
   const analysis = analysisOf(after, { previous: before });
-  const checked = analysis.checked ?? analysisOf(after).checked;
+  const checked = analysis.valid;
   return previous === undefined || checked === undefined ? [] : [planChange(recordOf(previous), checked, analysis)];
 }
 

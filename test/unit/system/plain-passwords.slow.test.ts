@@ -4,7 +4,6 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { digestWith, readKey, secretDigests } from "../../../src/compiler/emit/digest.ts";
 import { printSnapshot } from "../../../src/compiler/emit/snapshot.ts";
-import { maskAsVersion07 } from "../../../src/compiler/compat/emit/snapshot-masks.ts";
 import { generate } from "../../../src/compiler/generate/generate.ts";
 import { loggedSecrets } from "../../../src/operations/deploy/logged-secrets.ts";
 import { recordOf } from "../../../src/compiler/record/record-of.ts";
@@ -12,9 +11,7 @@ import { settingsIn } from "../../../src/operations/deploy/service-script.ts";
 import { reveal } from "../../../src/support/secret.ts";
 import { analysisOf } from "../../helpers/analyze.ts";
 import { mesosc } from "../../helpers/cli.ts";
-import { goldenCaseInputs } from "../../helpers/corpus.ts";
 import { contentsOf, temporaryFolder } from "../../helpers/folder.ts";
-import { someOf } from "../../helpers/fuzz.ts";
 import { startEditorInProcess } from "../surfaces/lsp/editor.ts";
 import { serviceLines } from "../../../src/operations/state/lines.ts";
 
@@ -129,9 +126,9 @@ test("a snapshot doesn't depend on the planted passwords", () => {
   expect(snapshotOf(planted(() => true))).toBe(snapshotOf(planted()));
 });
 
-function snapshotOf(text: string, maskFile?: typeof maskAsVersion07): string {
+function snapshotOf(text: string): string {
   const { checked } = analysisOf(text);
-  return checked === undefined ? "" : printSnapshot(generate(checked), undefined, maskFile);
+  return checked === undefined ? "" : printSnapshot(generate(checked));
 }
 
 test("quoted log lines are searched for each password, not only for the value that contains it", () => {
@@ -157,33 +154,4 @@ describe("check --strict", () => {
     const outcome = await project(small(settings)).run("check --strict");
     expect([outcome.exitCode, /\[(secret-[a-z-]+)\]/.exec(outcome.text)?.[1]]).toEqual([exitCode, code]);
   });
-});
-
-test("a snapshot of mesosc 0.7 passes until a visible value changes, and is replaced by the next compile", async () => {
-  const text = small(`service { ExecStartPost = "/bin/systemctl --no-ask-password start x" }
-    backup { to = /backup  after = "upload --token c0ffee $1" }`);
-  const { folder, edit, run } = project(text);
-  writeFileSync(join(folder, "c.snap"), snapshotOf(text, maskAsVersion07));
-  expect(await run(`${snapshot} --check`)).toMatchObject({
-    exitCode: 0,
-    text: expect.stringContaining("weren't compared"),
-  });
-  edit(text.replace("start x", "start y"));
-  expect((await run(`${snapshot} --check`)).exitCode).toBe(1);
-  edit(text);
-  await run(snapshot);
-  edit(text.replace("start", "stop"));
-  expect(await run(`${snapshot} --check`)).toMatchObject({
-    exitCode: 1,
-    results: expect.stringContaining("--no-ask-password stop x"),
-  });
-});
-
-test("the snapshots of the golden cases are the same as with the masks of mesosc 0.7", () => {
-  for (const { name, files, given } of someOf(goldenCaseInputs())) {
-    const { checked } = analysisOf(files, given);
-    if (checked === undefined) continue;
-    const trees = generate(checked);
-    expect.soft(printSnapshot(trees), name).toBe(printSnapshot(trees, undefined, maskAsVersion07));
-  }
 });

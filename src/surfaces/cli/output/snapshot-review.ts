@@ -2,12 +2,11 @@
 import { relative, resolve } from "node:path";
 import { analyzeAgain, type Analysis } from "../../../compiler/analysis.ts";
 import { comparisonSkipped } from "../../../compiler/checks/codes.ts";
-import { maskAsVersion07 } from "../../../compiler/compat/emit/snapshot-masks.ts";
 import { escapeControls } from "../../../compiler/diagnostics/escape-controls.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { snapshotDifference } from "../../../compiler/emit/snapshot-diff.ts";
 import { escapeText } from "../../../compiler/emit/snapshot-lines.ts";
-import { clusterOfSnapshot, isSameSnapshot, isSnapshot, printSnapshot } from "../../../compiler/emit/snapshot.ts";
+import { clusterOfSnapshot, isSnapshot, printSnapshot } from "../../../compiler/emit/snapshot.ts";
 import { generate } from "../../../compiler/generate/generate.ts";
 import { comparesStates, isError } from "../../../compiler/reporting.ts";
 import { repeated, type Flags } from "../flags.ts";
@@ -39,14 +38,8 @@ export async function reviewSnapshot(pair: SnapshotPair, flags: Flags, folder: s
   if (alone.checked === undefined) return { kind: "invalid", analysis: await judge(pair, flags) };
 
   // 1. Compare the texts, because a snapshot that is up to date needs no verdict.
-  const [trees, selected] = [generate(alone.checked), selectedNodes(repeated(flags, "node"), alone)];
-  const text = printSnapshot(trees, selected);
-  if (existing !== undefined && isSameSnapshot(text, existing))
-    return { kind: "current", analysis: alone, message: `${name} is up to date` };
-  if (isCheck && existing !== undefined && isSameSnapshot(printSnapshot(trees, selected, maskAsVersion07), existing)) {
-    const problem = "mesosc 0.6 or 0.7 wrote it, and the values that it masks as passwords weren't compared";
-    return { kind: "current", analysis: alone, message: `${name} matches, but ${problem}; ${toUpdate}` };
-  }
+  const text = printSnapshot(generate(alone.checked), selectedNodes(repeated(flags, "node"), alone));
+  if (text === existing) return { kind: "current", analysis: alone, message: `${name} is up to date` };
 
   // 2. Judge the change. An update removes the earlier state, so a blocked change must not be written.
   const analysis = await judge(pair, flags);
@@ -64,8 +57,6 @@ async function judge({ file, output, alone, existing = "" }: SnapshotPair, flags
   return analyzeAgain(alone, await comparing([{ ...state, undo: undoAdvice(file, output, flags) }]));
 }
 
-const toUpdate = "to update it, repeat the command without --check";
-
 function describeDifference(pair: SnapshotPair, { diagnostics }: Analysis): string {
   const name = escapeControls(pair.output);
   if (pair.existing === undefined) return `${name} does not exist; to create it, repeat the command without --check`;
@@ -79,7 +70,7 @@ function describeDifference(pair: SnapshotPair, { diagnostics }: Analysis): stri
     return `${name} is out of date, and the change needs care on a running cluster; before you update it, read ${codes} above`;
   if (diagnostics.some(({ code }) => code.code === comparisonSkipped.code))
     return `${name} is out of date; before you update it, review the values that weren't compared`;
-  return `${name} is out of date; ${toUpdate}`;
+  return `${name} is out of date; to update it, repeat the command without --check`;
 }
 
 /** The cluster in the snapshot's title, for a message, if the cluster file declares a different one. */

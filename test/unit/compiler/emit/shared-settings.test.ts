@@ -48,7 +48,7 @@ test("a change of one node leaves the nodes that shared its table unchanged", as
   const { folder, out, call } = await compiled();
   const before = readFileSync(join(out, "a2", table), "utf8");
   writeFileSync(join(folder, "cluster.mesos"), source(5151));
-  await call("compile", "--node", "a1", "--force");
+  await call("compile", "--node", "a1", "--force", "--undeployed");
   expect(readFileSync(join(out, "a1", table), "utf8")).toContain("5151");
   expect(readFileSync(join(out, "a2", table), "utf8")).toBe(before);
   // The manifest had the rules of the other nodes in the entry for a1.

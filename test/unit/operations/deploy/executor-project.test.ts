@@ -27,7 +27,7 @@ function playbookOf(text: string): Readonly<Record<string, string>> {
 function projectFor(before: string, after: string) {
   const record = recordOf(checkedCluster(before));
   const analysis = analysisOf(after);
-  const cluster = analysis.checked as CheckedCluster;
+  const cluster = analysis.valid as CheckedCluster;
   return executorProject(cluster, ansibleFiles(), { record, plan: planChange(record, cluster, analysis) });
 }
 
@@ -115,8 +115,8 @@ test("each step of the plan is a play with the same name", () => {
     `cluster c { os = debian12 }\nnode z[1..${count}] at 10.0.0.[1..${count}]\nensemble main on z*\n`;
   const record = recordOf(checkedCluster(text(3)));
   const analysis = analysisOf(text(5));
-  const plan = planChange(record, analysis.checked as CheckedCluster, analysis);
-  const { playbook } = executorProject(analysis.checked as CheckedCluster, ansibleFiles(), { record, plan });
+  const plan = planChange(record, analysis.valid as CheckedCluster, analysis);
+  const { playbook } = executorProject(analysis.valid as CheckedCluster, ansibleFiles(), { record, plan });
   const rollout = String(playbook.find(({ path }) => path === "rollout.yml")?.content);
   const names = [...rollout.matchAll(/^- name: "step \d of 3: (.*)"/gm)].map(([, name]) => name);
   const steps = printPlan(plan, "text").match(/(?<=^ +\d {2}).*$/gm);

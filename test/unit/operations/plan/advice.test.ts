@@ -28,10 +28,12 @@ function helpOf(diagnostics: readonly Diagnostic[]): string {
   return diagnostics.map((each) => describe(each).help).join("\n");
 }
 
-/** Pins the IDs if `myid-changed` requires it. Any other error means that the advice was wrong. */
+/** Pins the IDs if `myid-changed` requires it. Any other error than `way-unsafe`, which has the next advice, means that the advice was wrong. */
 function accepted(deployed: Draft, draft: Draft): Draft {
   const errorsIn = (each: Draft): readonly Diagnostic[] =>
-    diagnosticsOf(textOf(each), { previous: textOf(deployed) }).filter(({ code }) => code.severity === "error");
+    diagnosticsOf(textOf(each), { previous: textOf(deployed) }).filter(
+      ({ code }) => code.severity === "error" && code.code !== "way-unsafe",
+    );
   const pinned = { ...draft, ids: /`(ids = .*)`/.exec(helpOf(errorsIn(draft)))?.[1] };
   expect(errorsIn(pinned).map(messageOf), textOf(pinned)).toEqual([]);
   return pinned;

@@ -43,8 +43,8 @@ function stored(source: string, edit = (lines: string): string => lines): Cluste
 
 function planFrom(previous: ClusterRecord, after: string): Plan {
   const analysis = analysisOf(after);
-  if (analysis.checked === undefined) throw new Error(analysis.diagnostics.map(messageOf).join("\n"));
-  return planChange(previous, analysis.checked, analysis);
+  if (analysis.valid === undefined) throw new Error(analysis.diagnostics.map(messageOf).join("\n"));
+  return planChange(previous, analysis.valid, analysis);
 }
 
 function advice(before: string, after: string): string {

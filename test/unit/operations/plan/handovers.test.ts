@@ -29,8 +29,8 @@ function firstRollout(before: string, after = before): Plan {
   }));
   const previousRecord = { ...record, nodes };
   const analysis = analysisOf(after, { previousRecord });
-  if (analysis.checked === undefined) throw new Error("the cluster has errors");
-  return planChange(previousRecord, analysis.checked, analysis);
+  if (analysis.valid === undefined) throw new Error("the cluster has errors");
+  return planChange(previousRecord, analysis.valid, analysis);
 }
 
 describe("a handover", () => {

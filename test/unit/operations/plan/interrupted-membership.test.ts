@@ -19,7 +19,7 @@ test.each([
   const five = recordOf(analysisOf(source(5)).cluster as CheckedCluster);
   const deployed = { ...five, nodes: five.nodes.filter(({ name }) => !["z4", "z5"].includes(name)) };
   const analysis = analysisOf(source(3));
-  const { steps } = planChange(deployed, analysis.checked as CheckedCluster, analysis);
+  const { steps } = planChange(deployed, analysis.valid as CheckedCluster, analysis);
   expect(steps).toMatchObject([...first, { action: "restart", wait: "together", nodes: ["z1", "z2", "z3"] }]);
 });
 
@@ -33,7 +33,7 @@ test("a stop announces its downtime if the deployed quorum counts a server that 
   const five = recordOf(analysisOf(servers(5)).cluster as CheckedCluster);
   const deployed = { ...five, nodes: five.nodes.slice(0, 3) };
   const analysis = analysisOf(servers(2).replace("ensemble", "# mesosc: allow ensemble-even it is a test\nensemble"));
-  const [stop] = planChange(deployed, analysis.checked as CheckedCluster, analysis).steps;
+  const [stop] = planChange(deployed, analysis.valid as CheckedCluster, analysis).steps;
   expect(stop).toMatchObject({ action: "stop", nodes: ["z3"], wait: "later" });
 });
 
@@ -41,7 +41,7 @@ test("no master leaves while the deployed quorum needs all of them", () => {
   const five = recordOf(analysisOf(masters(5)).cluster as CheckedCluster);
   const deployed = { ...five, nodes: five.nodes.filter(({ name }) => !["z4", "z5"].includes(name)) };
   const analysis = analysisOf(masters(5).replaceAll("1..5", "2..6"));
-  const [first] = planChange(deployed, analysis.checked as CheckedCluster, analysis).steps;
+  const [first] = planChange(deployed, analysis.valid as CheckedCluster, analysis).steps;
   expect(first?.action).not.toBe("stop");
 });
 
@@ -53,7 +53,7 @@ test("an unreadable quorum counts as the majority", () => {
     return node.name === "z1" ? { ...node, services } : node;
   });
   const analysis = analysisOf(masters(3).replaceAll("1..3", "2..4"));
-  const { steps } = planChange({ ...record, nodes }, analysis.checked as CheckedCluster, analysis);
+  const { steps } = planChange({ ...record, nodes }, analysis.valid as CheckedCluster, analysis);
   expect(steps.map(({ action }) => action)).toEqual(["start", "stop", "start"]);
 });
 
@@ -73,7 +73,7 @@ function* changesFrom(count: number) {
           const services = node.services.map((each) => ({ ...each, options: { ...each.options, quorum } }));
           return quorums.has(node.name) ? { ...node, services } : node;
         });
-        const { steps } = planChange({ ...record, nodes }, analysis.checked as CheckedCluster, analysis);
+        const { steps } = planChange({ ...record, nodes }, analysis.valid as CheckedCluster, analysis);
         yield { steps, quorums, final, title: `${[...quorums.values()].join()} to ${final}, without ${leaving}` };
       }
     }

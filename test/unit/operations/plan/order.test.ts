@@ -43,7 +43,7 @@ function planOf({ before, after }: Pick<Change, "before" | "after">): Plan | und
   const former = deployedState(clusterFile(before));
   if (former === undefined) return undefined;
   const analysis = analysisOf(clusterFile(after), { environment: secrets, previousRecord: former });
-  return analysis.checked && planChange(former, analysis.checked, analysis);
+  return analysis.valid && planChange(former, analysis.valid, analysis);
 }
 
 function verdictOn(change: Change): string {
@@ -135,8 +135,8 @@ agents on a* { environment { ${agents} } }`;
     // The master's host was reinstalled.
     const former = { ...deployed, nodes: deployed.nodes.filter(({ name }) => name !== "m1") };
     const analysis = analysisOf(cluster(`${strict}  LIBPROCESS_SSL_SUPPORT_DOWNGRADE = true`, strict));
-    assert(analysis.checked !== undefined);
-    expect(outline(planChange(former, analysis.checked, analysis))).toMatch(/start mesos-master.*, mesos-slave/);
+    assert(analysis.valid !== undefined);
+    expect(outline(planChange(former, analysis.valid, analysis))).toMatch(/start mesos-master.*, mesos-slave/);
   });
 
   test("doesn't rely on ACLs of which the state file has only a digest", () => {

@@ -80,12 +80,12 @@ test.each([
 test("a record without the credentials can't show that a rolling restart works", () => {
   const before = analysisOf(withSecret, { otherFiles: { "jaas.conf": jaas([old], old) } }).checked;
   const analysis = analysisOf(withSecret, { otherFiles: { "jaas.conf": jaas([old], old, "other-secret") } });
-  if (before === undefined || analysis.checked === undefined) throw new Error("the cluster has errors");
+  if (before === undefined || analysis.valid === undefined) throw new Error("the cluster has errors");
   const nodes = recordOf(before).nodes.map((node) => ({
     ...node,
     services: node.services.map((service) => ({ ...service, peerCredentials: undefined })),
   }));
-  expect(planChange({ cluster: "c", nodes }, analysis.checked, analysis).steps).toMatchObject([{ wait: "together" }]);
+  expect(planChange({ cluster: "c", nodes }, analysis.valid, analysis).steps).toMatchObject([{ wait: "together" }]);
 });
 
 test.each([

@@ -13,8 +13,8 @@ ensemble main on z* { clientPort = ${port} }
   if (deployed === undefined) throw new Error("the deployed cluster has errors");
   const previousRecord = recordOf(deployed);
   const analysis = analysisOf(source(2182), { previousRecord });
-  if (analysis.checked === undefined) throw new Error("the cluster has errors");
-  return planChange(previousRecord, analysis.checked, analysis);
+  if (analysis.valid === undefined) throw new Error("the cluster has errors");
+  return planChange(previousRecord, analysis.valid, analysis);
 }
 
 const withField = <Value extends object>(value: Value): Value => ({ ...value, internal: true });

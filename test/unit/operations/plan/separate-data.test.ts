@@ -67,8 +67,8 @@ function nodesOf(text: string, files: string | undefined): readonly NodeRecord[]
 function planFrom(nodes: readonly NodeRecord[], text: string): Plan {
   const previousRecord = { cluster: "c", nodes };
   const analysis = analysisOf(text, { previousRecord });
-  if (analysis.checked === undefined) throw new Error("the cluster has errors");
-  return planChange(previousRecord, analysis.checked, analysis);
+  if (analysis.valid === undefined) throw new Error("the cluster has errors");
+  return planChange(previousRecord, analysis.valid, analysis);
 }
 
 const otherPorts = three("peerPort = 2889  electionPort = 3889");

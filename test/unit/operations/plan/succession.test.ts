@@ -71,7 +71,7 @@ test.each([
     source === undefined ? [] : recorded(source).nodes.filter(({ name }) => name === `z${index + 1}`),
   );
   const analysis = analysisOf(goal);
-  const { steps } = planChange({ ...recorded(old), nodes }, analysis.checked as CheckedCluster, analysis);
+  const { steps } = planChange({ ...recorded(old), nodes }, analysis.valid as CheckedCluster, analysis);
   expect(steps.map((step) => `${step.action} ${step.nodes.join()}`).join("; ")).toBe(expected);
 });
 
@@ -95,7 +95,7 @@ test("after the stop, the old server is known by its address", () => {
   const three = recordOf(analysisOf(servers("1,2,3")).cluster as CheckedCluster);
   const analysis = analysisOf(servers("1,2,4"));
   const deployed = { ...three, nodes: three.nodes.slice(0, 2) };
-  expect(planChange(deployed, analysis.checked as CheckedCluster, analysis).steps).toMatchObject([
+  expect(planChange(deployed, analysis.valid as CheckedCluster, analysis).steps).toMatchObject([
     { action: "start" },
     { action: "restart", wait: "each", replaced: ["10.0.0.3"] },
   ]);

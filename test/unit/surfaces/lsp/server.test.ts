@@ -595,7 +595,7 @@ test("an edit is compared with the output directory next to the cluster file, fr
 test.each([
   [{}, ["state-moved"]],
   [{ limit: "70" }, []],
-])("with the definitions %j, a safe move gives %j, and the plan has its warning", async (definitions, codes) => {
+])("with the definitions %j, a safe move gives %j, and the plan has its notice", async (definitions, codes) => {
   const before = `cluster p { os = debian13 }
 let limit = 60
 node zk[1..3] at 10.0.0.[1..3]
@@ -612,7 +612,7 @@ ensemble main on zk* { maxClientCnxns = $limit }
   const lenses = await editor.request<CodeLens[]>("textDocument/codeLens", { textDocument });
   const lens = lenses.find(({ range }) => range.start.line === 0);
   const { command } = await editor.request<CodeLens>("codeLens/resolve", lens);
-  expect(await editor.request("workspace/executeCommand", command)).toContain("warning[state-moved]");
+  expect(await editor.request("workspace/executeCommand", command)).toContain("information[state-moved]");
 });
 
 test("an editor that can't open documents gets no explanations and code lenses", async () => {

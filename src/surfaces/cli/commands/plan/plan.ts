@@ -69,15 +69,16 @@ async function run(cli: CliContext, given: Call): Promise<ExitCode> {
   const comparisonOf = () => comparing([{ record: previous, origin, undo }], true);
   const analysis = await analyzeFile(cli, file, flags, { comparisonOf });
   const { cluster, valid, diagnostics } = analysis;
-  const isCompared = valid !== undefined || diagnostics.some(comparesStates);
-  if (cluster !== undefined && isCompared) rejectOtherCluster(baseline, cluster.name, call);
+  const hasFindings = [...diagnostics, ...analysis.allowed].some(comparesStates);
+  if (cluster !== undefined && (valid !== undefined || hasFindings)) rejectOtherCluster(baseline, cluster.name, call);
   printDiagnostics(cli, analysis);
-  if (isCompared) cli.stderr.write(`comparing with ${escapeControls(describeOrigin(origin))}\n`);
   if (valid === undefined) return 1;
   const change = planChange(previous, valid, analysis, fileDigestsOf);
 
   // 3. Describe the baseline. `--installed` is saved only now that the state file is known to belong to this cluster.
   const { state } = baseline;
+  // A finding names it in its note.
+  if (!hasFindings) cli.stderr.write(`comparing with ${escapeControls(describeOrigin(origin))}\n`);
   const command = from === undefined ? "mesosc plan" : `mesosc plan --from ${from}`;
   cli.stderr.write(printUnknownVersions(previous, analysis.targets, command));
   if (state !== undefined && installed.size > 0) {

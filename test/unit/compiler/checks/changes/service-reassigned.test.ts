@@ -167,14 +167,14 @@ test.each<Edit>([
   expect(help(code, cluster(...after), { previous: cluster(...before) })).toContain("with a different `dataDir`");
 });
 
-test("a server that moves to an ensemble with more servers is only a warning, and doesn't block a rollout", () => {
+test("a server that moves to an ensemble with more servers is only a notice, and doesn't block a rollout", () => {
   const before = cluster(main, "ensemble b on z[4..6]");
   const severities = (...roles: readonly string[]) =>
     analysisOf(cluster(...roles), { previous: before }).diagnostics.flatMap((each) =>
       each.code.code === code ? each.code.severity : [],
     );
   const exchanged = ["ensemble main on z1, z2, z6", "ensemble b on z4, z5, z3"];
-  expect(severities(...exchanged)).toEqual(["warning", "warning"]);
+  expect(severities(...exchanged)).toEqual(["information", "information"]);
   expect(blockingDecisions(planBetween(before, cluster(...exchanged)))).toEqual([]);
   expect(severities("ensemble main on z1, z5, z6")).toEqual(["error"]);
 });
@@ -247,7 +247,11 @@ test("a new file under a glob is refused until it is allowed", async () => {
   await run();
   writeFileSync(join(folder, "roles/kafka.mesos"), kafka);
   expect(await run()).toMatchObject({ exitCode: 1, messages: expect.stringContaining("a glob is sorted by name") });
-  writeFileSync(join(folder, "roles/kafka.mesos"), `# mesosc: allow ${code} never deployed\n${kafka}`);
+  writeFileSync(join(folder, "roles/kafka.mesos"), `# mesosc: allow ${code} moved by hand\n${kafka}`);
+  // No rollout can exchange the data.
+  expect(await run()).toMatchObject({ exitCode: 1, messages: expect.stringContaining("error[way-unsafe]") });
+  const comments = [code, "way-unsafe"].map((each) => `# mesosc: allow ${each} moved by hand\n`).join("");
+  writeFileSync(join(folder, "roles/kafka.mesos"), comments + kafka);
   expect(await run()).toMatchObject({ exitCode: 0 });
 });
 

@@ -85,17 +85,19 @@ test("a changed member ID is detected from the manifest in the output directory"
   expect(messages).toContain("error[myid-changed]");
 });
 
-test("a change that running services would reject is a warning until the files are written", async () => {
+test("a change that running services would reject is written only once a comment allows it", async () => {
   const agents = "node a1 at 10.0.1.1\nagents on a1";
   const folder = temporaryFolder({ "c.mesos": `${validCluster}${agents}\n` });
   await mesosc(compile, { folder });
   writeFileSync(join(folder, "c.mesos"), `${validCluster}${agents} { port = 5052 }\n`);
   for (const check of [["--check"], []]) {
     const { exitCode, messages } = await mesosc([...compile, ...check], { folder });
-    expect(exitCode).toBe(check.length);
-    expect(messages).toContain("warning[identity-changed]");
+    expect(exitCode).toBe(1);
+    expect(messages).toContain("error[identity-changed]");
   }
-  expect((await mesosc(compile, { folder })).messages).not.toContain("identity-changed");
+  const allowed = `${validCluster}${agents} { port = 5052 } # mesosc: allow identity-changed drained\n`;
+  writeFileSync(join(folder, "c.mesos"), allowed);
+  expect(await mesosc(compile, { folder })).toMatchObject({ exitCode: 0 });
 });
 
 test("an empty directory name does not mean the current directory", async () => {

@@ -1,5 +1,5 @@
 // Which earlier state the commands compare with, and how they report a change.
-import { renameSync, writeFileSync } from "node:fs";
+import { existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { compile } from "../../../../../src/surfaces/library/api.ts";
@@ -36,17 +36,44 @@ test("explain names the earlier state, and plan names it once", async () => {
   expect((await run("plan")).messages.match(/the last compile/g)).toHaveLength(1);
 });
 
-test("the advice to discard a compile works", async () => {
-  const { folder, run } = await edited(renumbered, prod);
-  expect((await run("check")).results).toContain("move out/ away");
-  renameSync(join(folder, "out"), join(folder, "discarded"));
-  expect(await run("compile")).toMatchObject({ exitCode: 0 });
+test.each(["", "--format snapshot -o c.snap"])("the command to undo `compile %s` works as printed", async (flags) => {
+  const { run } = await edited(renumbered, prod, flags);
+  const [, command = ""] = /never deployed, run `mesosc (.*)`/.exec((await run("check")).results) ?? [];
+  expect(await run(command)).toMatchObject({ exitCode: 0 });
   expect(await run("check --strict")).toMatchObject({ exitCode: 0, results: "" });
 });
 
-test("a snapshot has its own note", async () => {
-  const { run } = await edited(prod, renumbered, "--format snapshot -o c.snap");
-  expect((await run("compile -o c.snap")).messages).toMatch(/compared with the snapshot \(c\.snap\).*\n.* from Git/);
+test("--undeployed doesn't override the state file", async () => {
+  const { folder, run } = await edited(prod, renumbered);
+  const ids = [1, 2, 3].map((id) => ({
+    node: `z${id}`,
+    address: `10.0.0.${id}`,
+    cluster: "prod",
+    service: { name: "zookeeper", program: "zookeeper", role: "main", id },
+  }));
+  writeFileSync(join(folder, "out.deployed"), ids.map((line) => `${JSON.stringify(line)}\n`).join(""));
+  expect(await run("compile --undeployed")).toMatchObject({
+    exitCode: 1,
+    messages: expect.stringContaining("error[myid-changed]"),
+  });
+});
+
+test.each(["check", "compile", "compile -o c.snap"])(
+  "without an output, `%s` compares with the snapshot",
+  async (line) => {
+    const { folder, run } = await edited(prod, renumbered, "--format snapshot -o c.snap");
+    const { exitCode, results, messages } = await run(line);
+    expect(exitCode).toBe(1);
+    expect(results + messages).toContain("compared with the snapshot (c.snap)");
+    expect(existsSync(join(folder, "out"))).toBe(false);
+  },
+);
+
+test("the snapshot applies if the output directory belongs to a neighbor", async () => {
+  const { folder, run } = await edited(prod, renumbered, "--format snapshot -o c.snap");
+  writeFileSync(join(folder, "other.mesos"), renamed(elsewhere(prod)));
+  expect(await run("compile other.mesos")).toMatchObject({ exitCode: 0 });
+  expect((await run("check c.mesos")).results).toContain("compared with the snapshot (c.snap)");
 });
 
 const mesos = `cluster prod { os = centos7  versions { mesos = 1.1.0 } }
@@ -57,31 +84,25 @@ framework chronos on z[1..2] { zk_path = "/chronos"  mesos_role = jobs }
 `;
 const marathon = `${mesos.replace("1.1.0", "1.11.0").replace(/framework.*/, "")}framework marathon on z[1..2] { enable_features = [external_volumes] }`;
 
-test.each([
-  ["state-moved", moved, prod],
-  ["role-changed", mesos, mesos.replace("jobs", "batch")],
-  ["state-invalidated", marathon, marathon.replace("external_volumes", "vips")],
-])("%s that loses nothing is a notice in check, and a warning in compile", async (code, before, after) => {
-  const { run } = await edited(before, after);
-  expect((await run("check")).results).toContain(`information[${code}]`);
-  expect((await run("plan")).messages).toContain(`warning[${code}]`);
-  expect((await run("compile")).messages).toContain(`warning[${code}]`);
-});
+const agents = `${mesos}node a1 at 10.0.1.1\nagents on a1`;
 
-test("a move that loses tasks is a warning in check", async () => {
-  const agents = `${mesos}node a1 at 10.0.1.1\nagents on a1`;
-  const { run } = await edited(agents, `${agents} { work_dir = "/data/mesos" }`);
-  expect((await run("check")).results).toContain("warning[state-moved]");
+test.each([
+  ["information[state-moved]", 0, moved, prod],
+  ["error[state-moved]", 1, agents, `${agents} { work_dir = "/data/mesos" }`],
+  ["error[role-changed]", 1, mesos, mesos.replace("jobs", "batch")],
+  ["error[state-invalidated]", 1, marathon, marathon.replace("external_volumes", "vips")],
+  ["error[way-unsafe]", 1, prod, elsewhere(prod)],
+])("check, plan and compile report %s, and exit with %d", async (finding, exitCode, before, after) => {
+  const { run } = await edited(before, after);
+  expect(await run("check")).toMatchObject({ exitCode, results: expect.stringContaining(finding) });
+  const messages = expect.stringContaining(finding);
+  expect(await run("plan")).toMatchObject({ exitCode, messages, results: expect.stringContaining("Steps") });
+  expect(await run("compile")).toMatchObject({ exitCode, messages });
 });
 
 test("a leftover comment for a change passes --strict", async () => {
   const { run } = await edited(prod, prod.replace("z*", "$& # mesosc: allow state-moved deployed"));
   expect(await run("check --strict")).toMatchObject({ exitCode: 0 });
-});
-
-test("check ignores the same name on other hosts", async () => {
-  const { run } = await edited(renumbered, elsewhere(prod));
-  expect(await run("check --strict")).toMatchObject({ exitCode: 0, results: "" });
 });
 
 test("check doesn't compare with -D, but compile does", async () => {
@@ -93,7 +114,6 @@ test("check doesn't compare with -D, but compile does", async () => {
 test.each([
   ["another name", renamed(renumbered)],
   ["another name and other hosts", renamed(elsewhere(renumbered))],
-  ["other hosts and other IDs", elsewhere(renumbered)],
 ])("a cluster with %s only gets output-other-cluster", async (_, source) => {
   const { run } = await edited(prod, source);
   for (const line of ["compile", "compile --check"]) {
@@ -116,13 +136,17 @@ test("--force compares a renamed cluster, and overwrites an unrelated one", asyn
   expect(await run("compile --force")).toMatchObject({ exitCode: 0 });
 });
 
-test("--force overwrites a cluster with the same name on other hosts", async () => {
+test("only --undeployed overwrites a cluster with the same name on other hosts", async () => {
   const { run } = await edited(prod, elsewhere(renumbered));
-  expect(await run("compile --force")).toMatchObject({ exitCode: 0 });
+  expect(await run("compile --force")).toMatchObject({ exitCode: 1 });
+  expect(await run("compile --undeployed")).toMatchObject({ exitCode: 0 });
 });
 
-test("all hosts can be replaced", async () => {
-  const { run } = await edited(prod, elsewhere(prod));
+test("all hosts can be replaced if a comment allows it", async () => {
+  const { run } = await edited(
+    prod,
+    elsewhere(prod).replace("z*", "$& # mesosc: allow way-unsafe the data is obsolete"),
+  );
   expect(await run("compile")).toMatchObject({ exitCode: 0, messages: expect.stringContaining("address-changed") });
 });
 

@@ -120,10 +120,10 @@ test("an allow comment accepts the change, and isn't reported as unused later", 
   expect(messages).toContain("repeat the command without --check");
 });
 
-test("a warning changes the advice of --check, and doesn't block an update", async () => {
+test("a notice changes the advice of --check, and doesn't block an update", async () => {
   const { run } = await commit(servers("1..3"));
   const moved = servers("1..3", 'dataDir = "/zk"');
-  expect((await run(moved, "--check")).messages).toMatch(/follow the help for state-moved above\n$/);
+  expect((await run(moved, "--check")).messages).toMatch(/before you update it, read state-moved above\n$/);
   expect(await run(moved)).toMatchObject({ exitCode: 0, messages: expect.stringContaining("state-moved") });
 });
 
@@ -138,7 +138,7 @@ test("the nodes outside a partial snapshot aren't new, and keep their IDs", asyn
 test("a snapshot with a merge conflict is reported as not compared", async () => {
   const { run } = await commit(servers("1..3"), (text) => text.replace(/.*tickTime.*\n/, "<<<<<<< HEAD\n$&"));
   const { messages } = await run(servers("2..4", renumbering), "--check");
-  expect(messages).toContain("server IDs and state locations weren't compared");
+  expect(messages).toContain("changes were not checked: c.snap was edited or has a merge conflict");
   expect(messages).not.toContain("without --check");
 });
 
