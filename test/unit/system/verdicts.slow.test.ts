@@ -43,7 +43,7 @@ test.skipIf(lacks("git", "bash"))("an edit has one verdict, and the manual's job
   for (const [index, edit] of edits.entries()) {
     const folder = temporaryFolder();
     // The later steps take most of the time, so only a sample of the edits gets them.
-    const steps = { continues: isFull || index % 4 === 0, runsJob: isFull || index % 20 === 0 };
+    const steps = { continues: isFull || index % 5 === 0, runsJob: isFull || index % 20 === 0 };
     trials.push(await runTrial(edit, { folder, editors, random: new Random(`${seed}/${edit.name}`), ...steps }));
     rmSync(folder, { recursive: true });
   }

@@ -115,7 +115,11 @@ export class Checkout {
     const records = readdirSync(join(this.folder, "out"))
       .map((node) => join("out", node, ".services/records"))
       .filter((name) => existsSync(join(this.folder, name)));
-    const state = records.map((name) => this.read(name)).join("");
+    // Beyond ten equal nodes, a file has only differences. That many occur only without a role, and so without records.
+    const state = records
+      .map((name) => this.read(name))
+      .filter((text) => text.startsWith('{"node":'))
+      .join("");
     // Later compiles would keep the playbook, which takes time.
     this.remove("out");
     await this.succeed("compile cluster.mesos");

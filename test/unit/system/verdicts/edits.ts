@@ -143,6 +143,9 @@ export const listedEdits: readonly Edit[] = [
 export const moreEdits: readonly Edit[] = [
   ...["address-changed", "service-reassigned", "state-invalidated", "state-moved"].map(exampleOf),
   changeNamed("versions: 0.28 → 1.4"),
+  changeNamed(
+    "TLS: off/off/off/off → strict/downgrade/strict/strict; authentication: agents → optional, for frameworks",
+  ),
   changeNamed("ZooKeeper authentication: none → masters"),
   replacing("the servers' password becomes a client's", true, zookeeper(peers), { peer_users: "users" }),
   replacing("TLS is turned on for all roles", false, withTls.replaceAll("tls = true", "tls = false"), {
