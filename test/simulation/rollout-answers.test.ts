@@ -15,6 +15,8 @@ interface Event {
   readonly stateOf?: string;
   /** A replacement in the state file before the compile. */
   readonly stateEdit?: readonly [from: string, to: string];
+  /** The blocked changes in the plan. Only `mesosc apply` creates such a plan, because `compile` rejects them. */
+  readonly problems?: readonly string[];
   readonly variables?: object;
   /** Changes to the hosts before the run: attributes of `Host` in simulation/host.py, by name. */
   readonly hosts?: Readonly<Record<string, object>>;
@@ -1504,6 +1506,14 @@ const cases: Readonly<Record<string, Case>> = {
   "a full restart without consent stops if the outage was only an election": [
     [deployed, { ...fullRestart, stopped: ["z1"], after: 0 }],
     refused("has recovered since the plan was shown"),
+  ],
+  "a blocked change is refused even if no service restarts, as when only a client moves": [
+    [deployed, { ...reviewed, problems: ["Kafka loses its state."] }],
+    { ...refused("Kafka loses its state."), needs: ["unsafe=true"] },
+  ],
+  "`unsafe` accepts a blocked change that restarts no service": [
+    [deployed, { ...reviewed, problems: ["Kafka loses its state."], variables: { mesosc_unsafe: true } }],
+    unchanged,
   ],
   "a read-only project": [
     [deployed, { source: changed, isReadOnly: true }],

@@ -8,6 +8,7 @@ import re
 import shutil
 import subprocess
 from contextlib import nullcontext
+from copy import copy
 from dataclasses import replace
 from hashlib import sha256
 from pathlib import Path
@@ -109,6 +110,10 @@ class Case:
             state = state.replace(*event.get("stateEdit", ("", "")))
             compiled = self._compile(name, event["source"], state, "restore" if "restores" in event else "rollout")
             self.projects[name] = LoadedProject(self.folder / name / "out", compiled)
+        if "problems" in event:
+            # Other cases share the compiled project.
+            blocked = self.projects[name].compiled = copy(self.projects[name].compiled)
+            blocked.plan = replace(blocked.plan, problems=tuple(event["problems"]))
         if "shell" in event:
             subprocess.run(
                 ["sh", "-ec", GIT + event["shell"]], cwd=self.folder / name, check=True, stdout=subprocess.PIPE
