@@ -302,6 +302,12 @@ describe.skipIf(lacks("git"))("a file that the revision doesn't have", () => {
     expect(outcome.messages).toContain(`${name} aren't compared, because git revision HEAD has no copy`);
   });
 
+  test("is named in the comment of a pull request", async () => {
+    const files = { ...ignored, "repo/c.mesos": reading('secret("file:local/a.json")') };
+    const { results } = await project(files).plan("--since HEAD --format markdown");
+    expect(results).toMatch(/^no changes.*\n\nNote: changes to `local\/a.json` aren't compared/s);
+  });
+
   test("gets no note if it is the key of a committed certificate", async () => {
     const text = `${head}${nodes}ensemble main on z* { packaging = tarball  tls = true }`;
     const { base, sh, plan } = project({ "repo/c.mesos": text });

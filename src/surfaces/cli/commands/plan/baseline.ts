@@ -42,6 +42,8 @@ export interface Baseline {
   readonly state?: { readonly output: OpenedOutput; readonly lines: readonly StateLine[] };
   /** The files outside the repository that a git revision already reads. */
   readonly outside?: readonly string[];
+  /** What a plan from a git revision can't show. */
+  readonly notes?: readonly string[];
   /** Set for an output directory and its state file, which a different version of mesosc may have written. */
   readonly isRecorded?: true;
 }

@@ -16,6 +16,7 @@ import {
   saveInstalled,
   withInstalled,
 } from "../../../../operations/output/installed-versions.ts";
+import { prose } from "../../../../support/markdown.ts";
 import { outsideFiles } from "./outside-files.ts";
 import { analyzeFile } from "../../analyze-files.ts";
 import { comparing, undoAdvice } from "../../history-reader.ts";
@@ -76,9 +77,10 @@ async function run(cli: CliContext, given: Call): Promise<ExitCode> {
   const change = planChange(previous, valid, analysis, fileDigestsOf);
 
   // 3. Describe the baseline. `--installed` is saved only now that the state file is known to belong to this cluster.
-  const { state } = baseline;
+  const { state, notes = [] } = baseline;
   // A finding names it in its note.
   if (!hasFindings) cli.stderr.write(`comparing with ${escapeControls(describeOrigin(origin))}\n`);
+  for (const note of notes) cli.stderr.write(`${cli.stderr.palette.information("note")}: ${note}\n`);
   const command = from === undefined ? "mesosc plan" : `mesosc plan --from ${from}`;
   cli.stderr.write(printUnknownVersions(previous, analysis.targets, command));
   if (state !== undefined && installed.size > 0) {
@@ -90,6 +92,8 @@ async function run(cli: CliContext, given: Call): Promise<ExitCode> {
 
   // 4. Print the plan.
   cli.stdout.write(formatPlan(change, baseline, analysis, call));
+  // Reviewers read the comment of a pull request, and not the log of its job.
+  if (flags["format"] === "markdown") for (const note of notes) cli.stdout.write(`\nNote: ${prose(note)}.\n`);
   if (blockingDecisions(change).length > 0) return 1;
   return flags["check"] === true ? checkForChanges(cli, change, baseline) : 0;
 }

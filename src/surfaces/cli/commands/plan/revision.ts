@@ -49,6 +49,8 @@ interface RevisionState {
   readonly origin: Origin;
   /** The real paths of the files that the revision reads as data from outside the repository. */
   readonly outside?: readonly string[];
+  /** What the plan can't show. */
+  readonly notes?: readonly string[];
 }
 
 interface Context extends RevisionCall {
@@ -87,7 +89,7 @@ async function readCluster(
   path: string,
   files: RevisionDisk,
   context: Context,
-): Promise<Pick<RevisionState, "record" | "outside">> {
+): Promise<Omit<RevisionState, "origin">> {
   const { cli, file, revision, top } = context;
   const analysis = await analyzeRevision(path, files, context);
   const outside = checkSubstitutes(analysis, files, context);
@@ -105,15 +107,16 @@ async function readCluster(
       "use a revision without these errors, or compare with an output directory (--from)",
     );
   }
-  const note = (text: string): void => cli.stderr.write(`${cli.stderr.palette.information("note")}: ${text}\n`);
-  if (analysis.errors.length > 0) note(`${subject}; the plan may show wrong earlier values for the invalid options`);
+  const notes: string[] = [];
+  if (analysis.errors.length > 0)
+    notes.push(`${subject}; the plan may show wrong earlier values for the invalid options`);
   const uncompared = uncomparedFiles(analysis.host, cluster, files);
   if (uncompared.length > 0) {
     const names = formatList(uncompared.map((each) => shown(each, context)).sort());
-    note(`changes to ${names} aren't compared, because git revision ${escapeControls(revision)} has no copy`);
+    notes.push(`changes to ${names} aren't compared, because git revision ${escapeControls(revision)} has no copy`);
   }
   const record = checked === undefined ? recordOf(cluster) : recordWithFiles(checked);
-  return { record, outside: outside.filter((each) => isOutside(top.root, each)) };
+  return { record, notes, outside: outside.filter((each) => isOutside(top.root, each)) };
 }
 
 /** Throws if Git fails to read a file. */
