@@ -94,7 +94,7 @@ function* adviceFor({ code: { code, severity } }: Diagnostic, { origin, undo }: 
   if (origin?.kind === "state file")
     yield `if the change is already deployed, refresh that file with \`mesosc apply\`, or only its settings with \`mesosc status --save ${origin.directory}\``;
   if (severity !== "error") return;
-  if (undo !== undefined) yield `if that version was never deployed, ${undo}`;
+  if (undo !== undefined && origin?.kind !== "state file") yield `if that version was never deployed, ${undo}`;
   yield `to accept the consequences, add \`# mesosc: allow ${code} REASON\` above this line`;
 }
 

@@ -1,6 +1,6 @@
 // Finds the earlier states of a cluster file: the output directory with its state file, and the snapshot.
 import { lstatSync, statSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { join, relative, resolve } from "node:path";
 import type { Comparison } from "../../compiler/analysis.ts";
 import { comparisonSkipped } from "../../compiler/checks/codes.ts";
 import type { Candidate } from "../../compiler/checks/history.ts";
@@ -31,7 +31,7 @@ export function createHistoryReader(flags: Flags = {}): HistoryReader {
   const outputs = createFileCache<Candidate | undefined>();
   const comparisons = createFileCache<Comparison | undefined>();
   return (folder, output, file) => {
-    const [root, snapshot] = [resolve(folder, output), snapshotOf(file)];
+    const [root, snapshot] = [resolve(folder, output), findSnapshot(folder, file)];
     // An interrupted compile may have left the manifest in the staging directory.
     const ofOutput = [join(root, MANIFEST), root + STATE_SUFFIX, join(root, STAGING), locateVersion03Staging(root)];
     // Imported on demand, so that a check without an output directory doesn't load it.
@@ -58,12 +58,19 @@ export async function comparing(
   return comparingWith(candidates, { digestFiles: fileDigestsOf, isPlanned });
 }
 
-/** The snapshot beside the cluster file, if there is one. */
+/** The snapshot beside the cluster file, or else beside the file that it links to. Undefined if neither exists. */
+export function findSnapshot(folder: string, file: string): string | undefined {
+  if (file === "-") return undefined;
+  const target = relative(realDisk.identity(folder), realDisk.identity(resolve(folder, file)));
+  return [file, target].map(snapshotOf).find((name) => name !== undefined && stampOf(resolve(folder, name)) !== "");
+}
+
+/** The cluster file's snapshot as an earlier state. */
 export async function pairedSnapshot(folder: string, file: string, flags: Flags): Promise<Candidate | undefined> {
-  const name = snapshotOf(file);
+  const name = findSnapshot(folder, file);
   if (name === undefined) return undefined;
   const path = resolve(folder, name);
-  if (stampOf(path) === "" || realDisk.kind(path) === "folder") return undefined;
+  if (realDisk.kind(path) === "folder") return undefined;
   const text = textOnDisk(realDisk, path);
   if (text === undefined) {
     const message = `${name} can't be read: ${whyUnreadable(realDisk, path) ?? "no such file"}`;

@@ -15,6 +15,7 @@ import { textOnDisk, whyUnreadable } from "../../../compiler/workspace/cluster-f
 import { realDisk } from "../../../compiler/workspace/real-disk.ts";
 import { settingsOf, snapshotOf } from "../../../compiler/workspace/workspace.ts";
 import { repeated, type Flags } from "../flags.ts";
+import { findSnapshot } from "../history-reader.ts";
 import { isExcluded } from "../input-files.ts";
 import { otherOwner, titleOf, type SnapshotPair } from "./snapshot-review.ts";
 
@@ -34,7 +35,7 @@ export async function pairSnapshots(
 ): Promise<Pairing> {
   const all = analyses.map((alone): SnapshotPair => {
     const file = alone.input.main.source.uri;
-    const output = snapshotOf(file) ?? "";
+    const output = findSnapshot(folder, file) ?? snapshotOf(file) ?? "";
     return { file, output, alone, existing: readText(resolve(folder, output)) };
   });
   const problems: string[] = [];

@@ -1,5 +1,5 @@
 // Which earlier state the commands compare with, and how they report a change.
-import { existsSync, writeFileSync } from "node:fs";
+import { existsSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { compile } from "../../../../../src/surfaces/library/api.ts";
@@ -56,7 +56,19 @@ test("--undeployed doesn't override the state file", async () => {
     exitCode: 1,
     messages: expect.stringContaining("error[myid-changed]"),
   });
+  expect((await run("check")).results).not.toContain("--undeployed");
 });
+
+test.each(["check link.mesos", "compile link.mesos"])(
+  "`%s` compares with the snapshot of the link's target",
+  async (line) => {
+    const { folder, run } = await edited(prod, renumbered, "--format snapshot -o c.snap");
+    symlinkSync("c.mesos", join(folder, "link.mesos"));
+    const { exitCode, results, messages } = await run(line);
+    expect(exitCode).toBe(1);
+    expect(results + messages).toContain("compared with the snapshot (c.snap)");
+  },
+);
 
 test.each(["check", "compile", "compile -o c.snap"])(
   "without an output, `%s` compares with the snapshot",
