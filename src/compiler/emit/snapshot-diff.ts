@@ -5,8 +5,6 @@ import { readIntactEntries } from "./snapshot-entries.ts";
 import { clusterOfSnapshot } from "./snapshot.ts";
 import { textDifference } from "./unified.ts";
 
-export { readIntactEntries };
-
 /**
  * Lines such as "z[1..3]: changed file /etc/zookeeper/conf/zoo.cfg", each followed by its diff. Empty if the snapshots are
  * equal. `path` names `before`, which is empty for a snapshot that hasn't been written yet.

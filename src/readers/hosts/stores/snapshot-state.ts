@@ -2,7 +2,7 @@
 import { comparisonSkipped } from "../../../compiler/checks/codes.ts";
 import type { Candidate } from "../../../compiler/checks/history.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
-import { readIntactEntries } from "../../../compiler/emit/snapshot-diff.ts";
+import { readIntactEntries } from "../../../compiler/emit/snapshot-entries.ts";
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 import { optionsWith } from "../../../compiler/model/option-relations.ts";
 import type { ClusterRecord } from "../../../compiler/record/record.ts";

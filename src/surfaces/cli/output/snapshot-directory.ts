@@ -2,12 +2,14 @@
 import type { Analysis } from "../../../compiler/analysis.ts";
 import { UsageError, type CliContext, type ExitCode } from "../../../compiler/cli-context.ts";
 import { escapeControls } from "../../../compiler/diagnostics/escape-controls.ts";
+import { refusal } from "../../../compiler/emit/own-files.ts";
 import { printDiagnostics } from "../../../compiler/output/print-diagnostics.ts";
 import { analyzeFiles, unchangingDisk } from "../analyze-files.ts";
 import type { Omission } from "../cluster-search.ts";
 import type { Flags } from "../flags.ts";
 import { sourceTest, withoutIncludedFiles } from "../included-files.ts";
 import { inputFiles } from "../input-files.ts";
+import { projectBounds } from "../project-bounds.ts";
 import { snapshotPath, writeSnapshot } from "./snapshot-file.ts";
 import { pairSnapshots } from "./snapshot-pairs.ts";
 import { reviewSnapshot, type SnapshotPair, type SnapshotReview } from "./snapshot-review.ts";
@@ -39,6 +41,13 @@ export async function compileSnapshots(cli: CliContext, directory: string, flags
 
   // 3. Write. All paths are verified first, so that a refused path leaves all snapshots unchanged.
   const verified = updates.map((update) => ({ ...update, path: snapshotPath(cli, update.output) }));
+  // The search follows links, which a commit can point at any directory.
+  const isInProject = projectBounds([directory], cli.folder);
+  const outside = verified.find(({ output }) => !isInProject(output));
+  if (outside !== undefined) {
+    const help = "run the command in a directory that contains it, or exclude the link in mesosc.json";
+    throw refusal(outside.path, "is outside the project", help);
+  }
   for (const { output, path, text } of verified) {
     writeSnapshot(path, text);
     say(`wrote ${escapeControls(output)}`);

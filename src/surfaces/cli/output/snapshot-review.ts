@@ -27,7 +27,7 @@ export type SnapshotReview =
   /** The cluster file has errors of its own, or its change is blocked and can't be written. */
   | { readonly kind: "invalid" | "blocked"; readonly analysis: Analysis }
   | { readonly kind: "current"; readonly analysis: Analysis; readonly message: string }
-  /** Only with `--check`. */
+  /** With `--check`, or if the snapshot can't be read. */
   | { readonly kind: "different"; readonly analysis: Analysis; readonly message: string; readonly difference: string }
   /** Only without `--check`. */
   | { readonly kind: "writable"; readonly analysis: Analysis; readonly text: string };
@@ -41,8 +41,13 @@ export async function reviewSnapshot(pair: SnapshotPair, flags: Flags, folder: s
   const text = printSnapshot(generate(alone.checked), selectedNodes(repeated(flags, "node"), alone));
   if (text === existing) return { kind: "current", analysis: alone, message: `${name} is up to date` };
 
-  // 2. Judge the change. An update removes the earlier state, so a blocked change must not be written.
+  // 2. Judge the change. An update removes the earlier state, so neither a blocked change nor an unknown one may be written.
   const analysis = await judge(pair, flags);
+  const { problem, undo } = analysis.history ?? {};
+  if (!isCheck && problem !== undefined) {
+    const message = `${name} can't be compared, so it wasn't updated; to replace it anyway, ${escapeControls(undo ?? "")}`;
+    return { kind: "different", analysis, message, difference: "" };
+  }
   if (!isCheck)
     return analysis.checked === undefined ? { kind: "blocked", analysis } : { kind: "writable", analysis, text };
   const path = relative(folder, resolve(folder, output));

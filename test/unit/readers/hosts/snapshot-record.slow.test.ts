@@ -5,7 +5,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { analyze, type Analysis } from "../../../../src/compiler/analysis.ts";
 import { describe as describeDiagnostic } from "../../../../src/compiler/diagnostics/describe.ts";
-import { readIntactEntries } from "../../../../src/compiler/emit/snapshot-diff.ts";
+import { readIntactEntries } from "../../../../src/compiler/emit/snapshot-entries.ts";
 import { printSnapshot } from "../../../../src/compiler/emit/snapshot.ts";
 import { generate } from "../../../../src/compiler/generate/generate.ts";
 import type { CheckedCluster } from "../../../../src/compiler/model/cluster.ts";

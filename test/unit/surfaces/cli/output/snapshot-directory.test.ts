@@ -88,6 +88,15 @@ test("a path that is refused prevents all updates", async () => {
   expect(contentsOf(folder)).toEqual(before);
 });
 
+test("no snapshot is written through a link to a directory outside the project", async () => {
+  const { at, update } = project();
+  const outside = temporaryFolder({ "eu.mesos": "cluster eu { os = debian12 }\n" });
+  symlinkSync(outside, at("eu"));
+  const before = contentsOf(outside);
+  expect(await update()).toMatchObject({ exitCode: 2, messages: expect.stringContaining("is outside the project") });
+  expect(contentsOf(outside)).toEqual(before);
+});
+
 test("a cluster file that can't be read fails", async () => {
   const created = await recorded();
   symlinkSync("missing.mesos", created.at("eu.mesos"));

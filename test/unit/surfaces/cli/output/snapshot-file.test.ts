@@ -78,9 +78,11 @@ test.each([
   expect(readdirSync(folder).map((name) => readFileSync(join(folder, name), "utf8"))).toEqual([cluster, "mine"]);
 });
 
-test("a snapshot with a merge conflict is replaced, and any other file with --force", async () => {
+test("a snapshot with a merge conflict is replaced with --undeployed, and any other file with --force", async () => {
   const folder = project({ "c.snap": "<<<<<<< HEAD\n# mesosc snapshot of cluster old\n", "notes.txt": "mine" });
-  expect((await run(folder, "-o", "c.snap")).exitCode).toBe(0);
+  const refusal = { exitCode: 1, messages: expect.stringContaining("-o c.snap --undeployed") };
+  expect(await run(folder, "-o", "c.snap")).toMatchObject(refusal);
+  expect((await run(folder, "-o", "c.snap", "--undeployed")).exitCode).toBe(0);
   expect((await run(folder, "-o", "notes.txt", "--force")).exitCode).toBe(0);
   expect(readFileSync(join(folder, "notes.txt"), "utf8")).toBe(readFileSync(join(folder, "c.snap"), "utf8"));
 });
