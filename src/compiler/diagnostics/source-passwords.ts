@@ -206,9 +206,10 @@ function* findAssigned(
     } else if (!isInside && !startsPassword && isKey(tokens, index, awaitsValue)) {
       const name = unquote(text);
       if (name === "name" || name === "key") pairName = unquote(tokens[index + 2]?.text ?? "");
-      // In the ACLs of Mesos, `users:` is followed by names.
-      const isTable =
-        name === "user" ? next?.text === "{" : next?.text !== ":" && isUserTable(name, source, token.start);
+      // `mesos_user = nobody` names a user, and in the ACLs of Mesos, `users:` is followed by names.
+      const isTable = /(?:^|(?<!peer)_)user$/i.test(name)
+        ? next?.text === "{"
+        : next?.text !== ":" && isUserTable(name, source, token.start);
       isPassword = isInTable ? name !== "principal" : isTable || takesPassword(name === "value" ? pairName : name);
       awaitsValue = true;
       if (next?.text === "=" || next?.text === ":") index += 1;

@@ -26,3 +26,12 @@ test.each(["password", "passphrase", "credentials", "superdigest", "secret"])(
     expect(typos.filter((typo) => !isPasswordKey(`ssl.key${typo}`))).toEqual([]);
   },
 );
+
+test.each([
+  ["mesos_user = nobody", []],
+  ["environment { DB_USER = app }", []],
+  ['peer_user = "hunter2"', ["hunter2"]],
+  ['client_user { kafka = "hunter2" }', ["hunter2"]],
+])("the name of a user isn't a password, unlike a mistyped table of users: %s", (text, found) => {
+  expect(findSourcePasswords([sourceOf("cluster.mesos", text)]).map(spanText)).toEqual(found);
+});
