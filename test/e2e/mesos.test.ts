@@ -77,7 +77,7 @@ describe.skipIf(lacks(...rollouts, "sudo"))("as a sudo user behind a jump host, 
       .replace("masters on z*", "masters on z[1..3]")
       .replace("zk_path = /chronos", "zk_path = /chronos  chronos.user = web");
     const output = await e2e.fail(harmful);
-    expect(output).toContain("only 0 of the 3 voters that have the data would remain");
+    expect(output).toContain("none of the 3 voters that have the data would remain");
     expect(output).toContain("z1: framework chronos runs tasks as web, a user that doesn't exist");
     expect(actionsIn(output)).toEqual([]);
     expect(await outputOf(e2e.nodes.z1, "ls", "/var/lib/mesosc")).not.toMatch(/^rollout$/m);

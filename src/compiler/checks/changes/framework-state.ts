@@ -19,6 +19,8 @@ export interface ZkMove {
   readonly from: string;
   /** The old servers, if the ensemble changed. */
   readonly fromServers?: ClientList;
+  /** The old servers, if only the path of a URL changed. */
+  readonly keptServers?: ClientList;
 }
 
 interface PlacedService {
@@ -103,6 +105,8 @@ function compareZkState(
       // If that is unknown, replaced-servers.ts reports the ensemble.
       if (isKept === false)
         return [{ option, from, move: { option: hasOtherPath ? option : listOption, from, fromServers } }];
+      if (isKept === true && hasOtherPath && listOption === option)
+        return [{ option, from, move: { option, from, keptServers: fromServers } }];
     }
     return [{ option, from, move: hasOtherPath ? { option, from } : undefined }];
   });

@@ -35,7 +35,7 @@ export function* findReplacedEnsembles(cluster: Cluster, previous: ClusterRecord
       span: successor.span,
       message: `ensemble ${successor.name} has none of the servers of the earlier ensemble ${name}, whose data stays on ${hosts}`,
       label: `replaces ensemble ${name}`,
-      help: `to keep the data, keep ensemble ${name} and replace its servers one at a time; if you have moved the data, or don't need it, add \`# mesosc: allow state-moved\`, followed by your reason`,
+      help: `to keep the data, keep ensemble ${name} and replace its servers one at a time; if you have moved the data, or don't need it, allow the change`,
     };
   }
 }

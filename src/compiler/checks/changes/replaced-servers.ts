@@ -53,7 +53,7 @@ export function* findReplacedServers(
       span: ensemble === undefined ? span : (blockSetting(ensemble, "servers")?.value?.span ?? ensemble.span),
       message: `all ${servers} are replaced, which can leave the state of ${titles} behind`,
       label: `was ${formatList(oldServers)}`,
-      help: "keep one of the old servers for one more rollout; if the new servers are the same ensemble, or you move the state yourself, add `# mesosc: allow state-moved`, followed by your reason",
+      help: "keep one of the old servers for one more rollout; if the new servers are the same ensemble, or you move the state yourself, allow the change",
     };
   }
 }

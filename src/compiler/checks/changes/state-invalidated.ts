@@ -73,7 +73,7 @@ function* conflictsIn(
     const { nodes } = first;
     const removed = formatList(removedItems(first, fact, option));
     const change = fact.change === "removal" ? `removes ${removed} from` : "changes";
-    const action = `manual step: ${fact.action.replace("{removed}", () => removed)}`;
+    const action = fact.action.replace("{removed}", () => removed);
     yield {
       span: settingSpan(settingOf(first.member, option.name), role),
       nodes,
@@ -82,7 +82,7 @@ function* conflictsIn(
       action,
       message: `${roleTitle(role)} on ${formatList(nodes)} ${change} \`${option.name}\`, after which ${fact.effect}: ${fact.why}`,
       label: `was ${first.before ?? "not set"}`,
-      help: action,
+      help: `manual step: ${action}`,
     };
   }
 }

@@ -152,18 +152,26 @@ function* findClientLoss(
     span: zk.span,
     message: `client ${client.name} starts without state: ${owner} is still in ${place}`,
     label: name === undefined ? "was in another ensemble" : `was ${name}${path}`,
-    help: advise`${remedy}; if you copy the znodes while the client is stopped, or don't need them, add \`# mesosc: allow state-moved\`, followed by your reason`,
+    help: advise`${remedy}; if you copy the znodes while the client is stopped, or don't need them, allow the change`,
   };
 }
 
 function describeZkMove(
   role: Role,
-  { option, from, fromServers }: ZkMove,
+  { option, from, fromServers, keptServers }: ZkMove,
   cluster: Cluster,
   previous: ClusterRecord,
 ): { readonly place: string; readonly label: string; readonly remedy: Help } {
-  if (fromServers === undefined)
-    return { place: from, label: `was ${from}`, remedy: `use the path ${from} in \`${option}\` again` };
+  const [member] = role.members;
+  const zkIn = (ensemble: string): Help => zkAssignment(role, member && settingOf(member, option), ensemble + from);
+  if (fromServers === undefined) {
+    const kept = keptServers && previousEnsembleName(keptServers, cluster, previous);
+    const remedy =
+      kept === undefined
+        ? `use the path ${from} in \`${option}\` again`
+        : advise`set ${zkIn(kept)} in ${roleTitle(role)}`;
+    return { place: from, label: `was ${from}`, remedy };
+  }
 
   const name = previousEnsembleName(fromServers, cluster, previous);
   if (name === undefined) {
@@ -171,8 +179,7 @@ function describeZkMove(
     const remedy = "use those servers again; if only the addresses of the ensemble changed, allow this error";
     return { place: `${from} at ${servers}`, label: "was in another ensemble", remedy };
   }
-  const [member] = role.members;
-  const zk = zkAssignment(role, member && settingOf(member, option), name + from);
+  const zk = zkIn(name);
   // The Chronos package reads its own servers from the masters' URL.
   const followsMasters = role.members.some((member) =>
     layoutOf(member)?.files.some(({ alsoRead }) => alsoRead?.includes(serversOption(role) ?? "")),
@@ -196,8 +203,8 @@ type Wording = Pick<Finding, "message" | "help">;
 function movedWording(role: Role, nodes: string, option: string, from: string): Wording {
   const state = ownFiles(role, option) ?? "the state";
   return {
-    message: `${state} of ${roleTitle(role)} on ${nodes} must be moved from ${from}`,
-    help: "`mesosc apply` copies it while the service is stopped; if you deploy manually, copy it yourself",
+    message: `${state} of ${roleTitle(role)} on ${nodes} must be moved from ${from}; \`mesosc apply\` does that`,
+    help: "the rollout copies it while the service is stopped; if you deploy manually, copy it yourself",
   };
 }
 

@@ -96,8 +96,10 @@ function amendAdvice(
   ownChange: DeclarationSyntax | undefined,
   diagnostic: Diagnostic,
   files: readonly FileSyntax[],
-): string {
-  const part = partToAmend(declaration, diagnostic.span);
+): string | undefined {
+  const part = partFor(declaration, diagnostic);
+  // The cause of such a change, like a new name, address or version, is outside the declaration.
+  if (part === "" && diagnostic.code.comparesCompiles === true) return undefined;
   const dropped = part.replace(/(\S+) = \u2026(?= \})/, "drop $1");
   const orDrop = (title: string): string =>
     dropped !== part && isObsolete(diagnostic, part) ? `\nto remove it, write \`amend ${title}${dropped}\`` : "";
@@ -110,6 +112,15 @@ function amendAdvice(
   // `titleToAmend` may add the old selector, and an amendment can't have two `on` clauses.
   const title = part === " on NODES" ? titleOf(declaration) : titleToAmend(declaration, files);
   return `to change it for this cluster only, write \`amend ${title}${part}\`${orDrop(title)}`;
+}
+
+/** A finding about a change can underline a name or a selector, although its help adds a setting, such as `ids`. */
+function partFor(declaration: DeclarationSyntax, diagnostic: Diagnostic): string {
+  const part = partToAmend(declaration, diagnostic.span);
+  if (diagnostic.code.comparesCompiles !== true || part.includes("{")) return part;
+  const [[change, ...others] = []] = remediesOf(helpOf(diagnostic));
+  const isOwnSetting = change?.owner.kind === declaration.kind && change.section === undefined && others.length === 0;
+  return isOwnSetting ? ` { ${change.key} = … }` : part;
 }
 
 /** The codes for a setting whose nodes or option the derived cluster no longer has. */

@@ -52,7 +52,7 @@ function* tooFewRemain(
     const missing = Math.max(1, majority(before.length) - 1) - left;
     if (before.length > 0 && missing > 0) {
       yield {
-        problem: `only ${String(left)} of the ${String(before.length)} voters that have the data would remain`,
+        problem: `${left === 0 ? "none" : `only ${String(left)}`} of the ${String(before.length)} voters that have the data would remain`,
         first: keepAdvice(changes, voters, gone, missing),
       };
       return;

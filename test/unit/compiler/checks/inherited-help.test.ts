@@ -24,3 +24,18 @@ test("a cluster that repeats the included name is asked for a new one", () => {
   expect(help).toContain("`amend cluster NAME` with a new name");
   expect(fix).toBeUndefined();
 });
+
+function helpForChange(code: string, addresses: string): string | undefined {
+  const previous = production.replace("cluster production", "cluster staging").replace("10.0.0.", "10.1.0.");
+  const staging = `include "production.mesos"\namend cluster staging\namend node z[1..3] at ${addresses}`;
+  const found = diagnosticsOf({ "staging.mesos": staging, "production.mesos": production }, { previous });
+  return found.filter((each) => each.code.code === code).map((each) => describe(each).help)[0];
+}
+
+test("the amendment for a change has the setting that its help names", () => {
+  expect(helpForChange("myid-changed", "10.1.0.[2..4]")).toContain("write `amend ensemble main { ids = … }`");
+});
+
+test("no amendment is suggested for a change whose cause is outside the declaration", () => {
+  expect(helpForChange("way-unsafe", "10.2.0.[1..3]")).toMatch(/^keep .* for one more rollout$/);
+});

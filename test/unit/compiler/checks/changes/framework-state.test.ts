@@ -157,6 +157,13 @@ describe.each(["marathon", "chronos"])("%s", (daemon) => {
   });
 });
 
+test("the advice for a renamed Marathon is the setting that keeps its state", () => {
+  const roles = (rest: string): string => cluster([main, masters(), `framework marathon ${rest}`]);
+  const given = { previous: roles("on z[1..2]") };
+  expect(help(code, roles("as web on z[1..2]"), given)).toContain("set `zk = main/marathon` in framework web");
+  expect(messages(code, roles("as web on z[1..2] { zk = main/marathon }"), given)).toEqual([]);
+});
+
 test("the advice for the Chronos package, which follows the masters, resolves the warning", () => {
   const roles = (ensemble: string, settings = ""): string =>
     cluster([

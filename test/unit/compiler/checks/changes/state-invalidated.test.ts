@@ -50,6 +50,6 @@ test("the plan shows the effect and the manual step, also after the change is al
   expect(allowed.decisions).toEqual([]);
   for (const text of [blocked, allowed].map((each) => printPlan(each, "text"))) {
     expect(text).toContain("restart, after which Marathon rejects every deployment");
-    expect(text).toContain("marathon: manual step: after the rollout, set the new `role` on all apps");
+    expect(text).toContain("marathon: after the rollout, set the new `role` on all apps");
   }
 });

@@ -21,14 +21,14 @@ test("transaction logs are in `dataDir` by default, and move separately", () => 
   expect(messages(code, cluster('{ dataDir = "/data"  dataLogDir = "/data" }'), { previous })).toEqual([]);
   const apart = cluster('{ dataDir = "/data"  dataLogDir = "/logs" }');
   expect(messages(code, apart, { previous })).toEqual([
-    "`version-2/log.*` of ensemble main on m1, m2 and m3 must be moved from /data",
+    "`version-2/log.*` of ensemble main on m1, m2 and m3 must be moved from /data; `mesosc apply` does that",
   ]);
   expect(messages(code, previous, { previous: apart })).toEqual([
-    "`version-2/log.*` of ensemble main on m1, m2 and m3 must be moved from /logs",
+    "`version-2/log.*` of ensemble main on m1, m2 and m3 must be moved from /logs; `mesosc apply` does that",
   ]);
   const swapped = cluster('{ dataDir = "/logs"  dataLogDir = "/data" }');
   expect(messages(code, swapped, { previous: apart })).toEqual([
-    "the state of ensemble main on m1, m2 and m3 must be moved from /data",
+    "the state of ensemble main on m1, m2 and m3 must be moved from /data; `mesosc apply` does that",
   ]);
 });
 
@@ -82,4 +82,11 @@ test("a new instance of a daemon has no state to move", () => {
   const second = 'agents preprod on a1 { port = 5052  work_dir = "/srv/preprod" }\n';
   expect(messages(code, cluster("", first + second), { previous: cluster("", first) })).toEqual([]);
   expect(messages(code, cluster("", second + first), { previous: cluster("", first + second) })).toEqual([]);
+});
+
+test("an ensemble whose servers are all replaced has none with the data", () => {
+  const moved = cluster().replace("10.0.0.", "10.1.0.");
+  expect(messages("way-unsafe", moved, { previous: cluster() })).toContain(
+    "zookeeper: none of the 3 voters that have the data would remain",
+  );
 });
