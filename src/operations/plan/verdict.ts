@@ -65,7 +65,7 @@ export function judgeChange(history: History, subject: Subject, { digestFiles, i
   const scheduled = schedule(comparesFiles && origin?.kind !== "snapshot" ? digestFiles : undefined);
 
   // 3. Report the values that could have changed the verdict, but weren't compared. A plan lists them itself.
-  const skipped = isPlanned === true ? [] : reportUndecided(listUndecided(scheduled, subject.targets), valid);
+  const skipped = isPlanned === true ? [] : reportUndecided(listUndecided(scheduled, valid, subject.targets), valid);
   return reviewWith([...findings, ...reassignedData(allowed), ...scheduled.problems, ...skipped], changeCodes);
 }
 

@@ -34,6 +34,11 @@ export function recoverRecord(
   return { cluster: cluster.name, nodes: [...nodes, ...others] };
 }
 
+/** mesosc 0.11 and earlier wrote neither roles nor clients. */
+export function recordsClients(entries: readonly Entry[]): boolean {
+  return survey(entries).hasRoles;
+}
+
 // The editor passes the same entries after every keystroke.
 const survey = memoize((entries: readonly Entry[]) => ({
   hasRoles: entries.every(({ kind, content }) => kind !== "service" || content !== ""),

@@ -1,4 +1,5 @@
 // Reads a snapshot as the earlier state of a cluster.
+import { statefulSessions } from "../../../compiler/checks/clients/client-sessions.ts";
 import { comparisonSkipped } from "../../../compiler/checks/codes.ts";
 import type { Candidate } from "../../../compiler/checks/history.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
@@ -10,7 +11,7 @@ import { isUnknownText } from "../../../compiler/record/value.ts";
 import type { DaemonTarget, Targets } from "../../../compiler/targets/target.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { memoizeText } from "../../../support/memoize.ts";
-import { recoverRecord } from "./snapshot-record.ts";
+import { recordsClients, recoverRecord } from "./snapshot-record.ts";
 
 /**
  * `saved` is the snapshot's text, `path` its name in messages, and `selected` the nodes of a partial snapshot. The result has no
@@ -30,7 +31,12 @@ export function snapshotState(saved: string, path?: string, selected?: ReadonlyS
       }
       const record = recoverRecord(entries, cluster, selected, targets);
       const compared = record.nodes.filter(({ name }) => selected?.has(name) !== false);
-      return { record, gaps: describeUnknown(compared, targets) };
+      const clients = recordsClients(entries) ? [] : statefulSessions(cluster).map(({ client }) => client.name);
+      const paths = clients.map((name) => `the earlier path of client ${name}`);
+      const gaps = [...describeUnknown(compared, targets), ...paths].map(
+        (subject) => `${subject} can't be read from the snapshot, so an unsafe change wouldn't be detected`,
+      );
+      return { record, gaps };
     },
   };
 }
@@ -48,8 +54,7 @@ function describeUnknown(nodes: ClusterRecord["nodes"], { daemons }: Targets): r
   );
   return Array.from(
     groupBy(gaps, ({ subject }) => subject),
-    ([subject, group]) =>
-      `${subject} on ${joinNames(group.map(({ node }) => node))} can't be read from the snapshot, so an unsafe change wouldn't be detected`,
+    ([subject, group]) => `${subject} on ${joinNames(group.map(({ node }) => node))}`,
   );
 }
 

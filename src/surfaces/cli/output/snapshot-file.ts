@@ -40,7 +40,10 @@ export async function compileSnapshot(cli: CliContext, file: string, flags: Flag
   }
 
   const pair: SnapshotPair = { file, output, alone, existing };
-  if (!isCheck && !force) requireSameCluster(pair);
+  // The snapshot beside a cluster file is compared whichever cluster it names, for example if it was copied with an environment.
+  const replacesOwn =
+    flags["undeployed"] === true && resolve(cli.folder, output) === resolve(cli.folder, snapshotOf(file) ?? "");
+  if (!isCheck && !force && !replacesOwn) requireSameCluster(pair);
   const review = await reviewSnapshot(pair, flags, cli.folder);
   if (review.kind === "writable") writeSnapshot(snapshotPath(cli, output), review.text);
   printDiagnostics(cli, review.analysis, { withVersions: true });

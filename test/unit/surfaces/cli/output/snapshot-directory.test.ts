@@ -1,5 +1,5 @@
 // `mesosc compile DIRECTORY --format snapshot`.
-import { mkdirSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { copyFileSync, mkdirSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { mesosc } from "../../../../helpers/cli.ts";
@@ -141,6 +141,41 @@ test("the snapshot of a different cluster isn't compared, and the printed comman
   expect(single.messages).toContain("is the snapshot of cluster staging; after a rename");
   expect(await created.run(command)).toMatchObject({ exitCode: 0 });
   expect(await created.check()).toMatchObject({ exitCode: 0 });
+});
+
+test("the printed command replaces a snapshot that was copied with its environment", async () => {
+  const { at, edit, run, check } = await recorded();
+  for (const kind of ["mesos", "snap"]) copyFileSync(at(`envs/staging.${kind}`), at(`envs/qa.${kind}`));
+  edit("envs/qa.mesos", "staging", "qa");
+  edit("envs/qa.mesos", "10.1.0", "10.2.0");
+  const { results, messages } = await run("check envs/qa.mesos");
+  const [, command = ""] = /never deployed, run `mesosc (.*)`/.exec(results + messages) ?? [];
+  expect(await run(command.replace("qa.snap", "staging.snap"))).toMatchObject({ exitCode: 2 });
+  expect(await run(command)).toMatchObject({ exitCode: 0 });
+  expect(await check()).toMatchObject({ exitCode: 0 });
+});
+
+test("with `tls = true`, the certificates only matter to an update if a server joins", async () => {
+  const { edit, update } = await recorded({
+    "parts/ensemble.mesos": "ensemble main on zk* { maxClientCnxns = $limit  tls = true }\n",
+  });
+  edit("prod.mesos", "60", "100");
+  expect((await update()).messages).not.toContain("comparison-skipped");
+  edit("prod.mesos", "zk[1..3] at 10.0.0.[11..13]", "zk[1..5] at 10.0.0.[11..15]");
+  expect((await update()).messages).toContain("[comparison-skipped]: the certificates of zookeeper can't be compared");
+});
+
+test("a client that a snapshot of mesosc 0.11 doesn't record is reported as not compared", async () => {
+  const { at, run, update } = await recorded({
+    "parts/ensemble.mesos": "ensemble main on zk* { maxClientCnxns = $limit }\nclient kafka { zk = main/kafka }\n",
+  });
+  const skipped = async (): Promise<boolean> =>
+    JSON.stringify(await run("check prod.mesos")).includes("the earlier path of client kafka can't be read");
+  expect(await skipped()).toBe(false);
+  writeFileSync(at("prod.snap"), readFileSync(at("prod.snap"), "utf8").replace(/^(service .*\n)(?: .*\n)+/m, "$1"));
+  expect(await skipped()).toBe(true);
+  await update();
+  expect(await skipped()).toBe(false);
 });
 
 test("a snapshot of only some nodes can't have the cluster file's name", async () => {
