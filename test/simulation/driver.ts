@@ -10,6 +10,7 @@ import { memoizeText } from "../../src/support/memoize.ts";
 import { mesosc, type Outcome } from "../helpers/cli.ts";
 import { backupArchive } from "../helpers/backup-archive.ts";
 import { currentRun } from "../helpers/test-run.ts";
+import { writeBlockedProject } from "./blocked-project.ts";
 import { provideCertificates } from "./certificates.ts";
 
 interface Task {
@@ -85,7 +86,8 @@ async function compile(folder: string, playbook: string): Promise<object> {
   const { exitCode, messages } = await (playbook === "restore"
     ? writeRestore(folder)
     : mesosc(["compile", "cluster.mesos", "--format", "ansible"], { folder }));
-  if (exitCode !== 0) return { error: messages };
+  const isBlocked = exitCode === 1 && playbook !== "restore" && (await writeBlockedProject(folder));
+  if (exitCode !== 0 && !isBlocked) return { error: messages };
   const read = (path: string): unknown => parseYaml(readFileSync(join(folder, "out", path), "utf8"));
   const expand = (task: Task): readonly Task[] => {
     const path = task["ansible.builtin.import_tasks"];

@@ -20,7 +20,10 @@ import { repeated, single, type Flags } from "./flags.ts";
 export type HistoryReader = (folder: string, output: string, file: string) => Promise<Comparison | undefined>;
 
 /** Reads the states that `compile` would compare with. `--as` asks about versions that aren't being deployed. */
-export function defaultComparison({ folder }: CliContext, flags: Flags): AnalysisRequest["comparisonOf"] {
+export function defaultComparison(
+  { folder }: Pick<CliContext, "folder">,
+  flags: Flags,
+): AnalysisRequest["comparisonOf"] {
   if (repeated(flags, "as").length > 0) return undefined;
   const read = createHistoryReader({ targets: flags["targets"] });
   return (file) => read(folder, defaultOutputOf(file), file);

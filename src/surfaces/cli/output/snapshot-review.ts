@@ -10,7 +10,7 @@ import { clusterOfSnapshot, isSnapshot, printSnapshot } from "../../../compiler/
 import { generate } from "../../../compiler/generate/generate.ts";
 import { comparesStates, isError } from "../../../compiler/reporting.ts";
 import { repeated, type Flags } from "../flags.ts";
-import { comparing, undoAdvice } from "../history-reader.ts";
+import { comparing, defaultComparison, undoAdvice } from "../history-reader.ts";
 import { selectedNodes } from "../node-selection.ts";
 
 export interface SnapshotPair {
@@ -35,16 +35,16 @@ export type SnapshotReview =
 export async function reviewSnapshot(pair: SnapshotPair, flags: Flags, folder: string): Promise<SnapshotReview> {
   const { output, alone, existing } = pair;
   const [name, isCheck] = [escapeControls(output), flags["check"] === true];
-  if (alone.checked === undefined) return { kind: "invalid", analysis: await judge(pair, flags) };
+  if (alone.checked === undefined) return { kind: "invalid", analysis: await judge(pair, flags, folder) };
 
   // 1. Compare the texts, because a snapshot that is up to date needs no verdict.
   const text = printSnapshot(generate(alone.checked), selectedNodes(repeated(flags, "node"), alone));
   if (text === existing) return { kind: "current", analysis: alone, message: `${name} is up to date` };
 
   // 2. Judge the change. An update removes the earlier state, so neither a blocked change nor an unknown one may be written.
-  const analysis = await judge(pair, flags);
+  const analysis = await judge(pair, flags, folder);
   const { problem, undo } = analysis.history ?? {};
-  if (!isCheck && problem !== undefined) {
+  if (!isCheck && problem !== undefined && isSnapshot(existing ?? "")) {
     const message = `${name} can't be compared, so it wasn't updated; to replace it anyway, ${escapeControls(undo ?? "")}`;
     return { kind: "different", analysis, message, difference: "" };
   }
@@ -55,8 +55,14 @@ export async function reviewSnapshot(pair: SnapshotPair, flags: Flags, folder: s
   return { kind: "different", analysis, message: describeDifference(pair, analysis), difference };
 }
 
-async function judge({ file, output, alone, existing = "" }: SnapshotPair, flags: Flags): Promise<Analysis> {
-  if (!isSnapshot(existing) || flags["undeployed"] === true) return alone;
+async function judge(
+  { file, output, alone, existing = "" }: SnapshotPair,
+  flags: Flags,
+  folder: string,
+): Promise<Analysis> {
+  if (flags["undeployed"] === true || output === "-") return alone;
+  // A first snapshot would otherwise record a change that the state file or the last compile blocks.
+  if (!isSnapshot(existing)) return analyzeAgain(alone, await defaultComparison({ folder }, flags)?.(file));
   const { snapshotState } = await import("../../../readers/hosts/stores/snapshot-state.ts");
   const state = snapshotState(existing, output, alone.cluster && selectedNodes(repeated(flags, "node"), alone));
   return analyzeAgain(alone, await comparing([{ ...state, undo: undoAdvice(file, output, flags) }]));

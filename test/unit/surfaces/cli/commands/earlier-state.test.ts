@@ -81,6 +81,15 @@ test.each(["check", "compile", "compile -o c.snap"])(
   },
 );
 
+test("a first snapshot doesn't record a change that the last compile blocks", async () => {
+  const { folder, run } = await edited(prod, renumbered);
+  expect(await run("compile --format snapshot -o c.snap")).toMatchObject({
+    exitCode: 1,
+    messages: expect.stringContaining(lastCompile),
+  });
+  expect(existsSync(join(folder, "c.snap"))).toBe(false);
+});
+
 test("the snapshot applies if the output directory belongs to a neighbor", async () => {
   const { folder, run } = await edited(prod, renumbered, "--format snapshot -o c.snap");
   writeFileSync(join(folder, "other.mesos"), renamed(elsewhere(prod)));
