@@ -79,7 +79,8 @@ function parentsOf(path: string): readonly string[] {
   return dirname(path) === path ? [] : [dirname(path), ...parentsOf(dirname(path))];
 }
 
-function isKernelDirectory(realPath: string): boolean {
+/** Reading a file in it can block, or never end. */
+export function isKernelDirectory(realPath: string): boolean {
   return /^\/(?:proc|sys)(?:\/|$)/.test(realPath);
 }
 

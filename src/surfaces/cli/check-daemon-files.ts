@@ -14,6 +14,7 @@ import { UsageError, type CliContext } from "../../compiler/cli-context.ts";
 import { platformNamed } from "../../compiler/targets/newer-platform.ts";
 import type { Targets } from "../../compiler/targets/target.ts";
 import { settingsIn } from "../../compiler/workspace/cluster-files.ts";
+import { isKernelDirectory } from "../../compiler/workspace/glob.ts";
 import { isWithin } from "../../compiler/workspace/is-within.ts";
 import { realDisk } from "../../compiler/workspace/real-disk.ts";
 import { targetsOf } from "../../compiler/workspace/workspace.ts";
@@ -73,6 +74,7 @@ export async function checkDaemonFiles(
   };
   const leadsElsewhere = (link: string): boolean =>
     realPath(link) !== link &&
+    !isKernelDirectory(realPath(link)) &&
     !folders.some((each) => isWithin(realPath(each), realPath(link)) || isWithin(realPath(link), realPath(each)));
   const isHook = cli.environment["PRE_COMMIT"] !== undefined;
   const { input, result } = lintWithoutIgnored(
