@@ -84,15 +84,17 @@ async function run(cli: CliContext, { operands: [file], flags }: Call): Promise<
   // This precedes the diagnostics, which would report the differences from another cluster as unsafe changes.
   if (!force) rejectOtherOutput(opened, analysis);
   printDiagnostics(cli, analysis, { withVersions: true });
-  if (analysis.checked === undefined) {
+  // `--check` writes nothing, so it also shows the diff of a blocked change.
+  const cluster = access === "read" ? analysis.valid : analysis.checked;
+  if (cluster === undefined) {
     cli.stderr.write("nothing was written\n");
     return 1;
   }
 
   // 3. Generate the files. `--check` only compares them with the directory.
-  const trees = generate(analysis.checked);
+  const trees = generate(cluster);
   const compilePlaybook = format === "ansible" ? await loadPlaybookCompiler() : undefined;
-  const playbook = compilePlaybook?.(cli, opened, analysis, analysis.checked, trees);
+  const playbook = compilePlaybook?.(cli, opened, analysis, cluster, trees);
   const output: OutputRequest = {
     cluster: playbook?.output ?? plainOutput(format, trees),
     directory: opened.directory,
@@ -102,7 +104,7 @@ async function run(cli: CliContext, { operands: [file], flags }: Call): Promise<
   if (access === "read") {
     const result = await compareOutput(cli, output);
     if (result !== 2) warnAboutOutdatedNodes(cli, opened, output);
-    return result;
+    return result === 0 && analysis.checked === undefined ? 1 : result;
   }
 
   // 4. Write the files.
@@ -112,7 +114,7 @@ async function run(cli: CliContext, { operands: [file], flags }: Call): Promise<
   // 5. Update the records that accompany the output. This comes last, because a failed compile must change nothing.
   playbook?.ensureStateFile();
   keepKeyOfDeployable(opened, analysis, format);
-  if (analysis.checked.roles.length === 0) cli.stderr.write(firstRoleHint);
+  if (cluster.roles.length === 0) cli.stderr.write(firstRoleHint);
   warnIfNamedLikeSnapshot(cli, flags, opened);
   warnAboutOutdatedNodes(cli, opened, output);
   playbook?.recordSources();

@@ -95,6 +95,7 @@ test("a change that running services would reject is written only once a comment
     expect(exitCode).toBe(1);
     expect(messages).toContain("error[identity-changed]");
   }
+  expect((await mesosc([...compile, "--check"], { folder })).results).toContain("5052");
   const allowed = `${validCluster}${agents} { port = 5052 } # mesosc: allow identity-changed drained\n`;
   writeFileSync(join(folder, "c.mesos"), allowed);
   expect(await mesosc(compile, { folder })).toMatchObject({ exitCode: 0 });
