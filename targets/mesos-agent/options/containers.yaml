@@ -275,7 +275,7 @@ options:
         changes: packaging
         from: container
         problem: executors and their tasks stop with the agent's container
-        first: keep the old value, or allow the change so that the rollout drains and replaces the agents
+        first: mesosc runs agents outside of containers, so allow the change to let the rollout drain and replace them
         drains: true
         sources:
           - "apache/mesos: docs/agent-recovery.md"

@@ -1,6 +1,7 @@
 // ensemble-outdated: an external ensemble that lists some servers of a managed one, but not its current servers.
 import { groupBy } from "../../../support/group-by.ts";
 import { memoize } from "../../../support/memoize.ts";
+import { advise, assignment } from "../../diagnostics/advice.ts";
 import { existingFilesAt } from "../../diagnostics/spell.ts";
 import { formatList } from "../../diagnostics/wording.ts";
 import { serverAddress } from "../../model/clients/zk-state.ts";
@@ -56,8 +57,8 @@ export function* findOutdatedLists(cluster: Cluster, listOwners: () => readonly 
       label: `differs from ensemble ${ensemble.name}`,
       help:
         owner === cluster
-          ? `use ensemble ${ensemble.name} instead; if these are other addresses of its servers, set \`alias_of = ${ensemble.name}\``
-          : `list its current servers: \`servers = [${voters.map((each) => `"${each}"`).join(", ")}]\``,
+          ? advise`use ensemble ${ensemble.name} instead; if these are other addresses of its servers, set ${assignment(external, "alias_of", ensemble.name)}`
+          : advise`list its current servers: ${assignment(external, "servers", `[${voters.map((each) => `"${each}"`).join(", ")}]`)}`,
     };
   }
 }
