@@ -23,9 +23,9 @@ test.each(["node --test", "npx vitest"])(
     const runTest = (): Promise<string> => runInBash(`${local}; echo "exit $?"`, { folder });
     expect(await runTest()).toMatch(/(?:pass 1|1 passed)[^]*exit 0\n$/);
 
-    const change = "sed -i 's/tls .*/&  on zk3 { maxClientCnxns = 100 }/' cluster.mesos";
+    const change = "sed -i 's/maxClientCnxns = 100/maxClientCnxns = 200/' cluster.mesos";
     const printed = await runInBash(`${change}; mesosc compile -o cluster.snap --check 2>messages`, { folder });
-    expect(printed).toMatch(/^zk3: .*\n@@.*\n\+ maxClientCnxns=100\n$/);
+    expect(printed).toMatch(/^zk3: .*\n@@.*\n- maxClientCnxns=100\n\+ maxClientCnxns=200\n$/);
     const failure = await runTest();
     expect(failure.replaceAll(/^ +/gm, "")).toContain(printed);
     expect(failure).toMatch(/exit 1\n$/);

@@ -101,7 +101,9 @@ test("after the clock went back, a changed secret is still distinguished from a 
   utimesSync(secret, future, future);
   expect((await compile(folder, "tree", "b")).exitCode).toBe(0);
   const other = { ...environment, SECRET: "another" };
-  const again = async () => (await mesosc(words("tree", "b"), { folder, environment: other })).exitCode;
+  // A new password for a running Marathon is a blocked change.
+  const again = async () =>
+    (await mesosc([...words("tree", "b"), "--undeployed"], { folder, environment: other })).exitCode;
   expect(await again()).toBe(0);
   expect(readFileSync(secret, "utf8")).toBe("another");
   writeFileSync(secret, "by hand");

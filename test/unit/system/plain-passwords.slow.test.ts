@@ -29,6 +29,7 @@ ensemble main on z* {
 }
 masters on z* { packaging = tarball  environment { DB_PASSWORD = "two %" } }
 agents on a* {
+  # mesosc: allow identity-changed the test changes every password
   attributes { api_token = "%" }  # mesosc: allow secret-suspected it is masked anyway
   executor_environment_variables = { DB_PASSWORD: "two %" }
   default_container_info = { type: "DOCKER", docker: { image: "x", parameters: [{ key: "password", value: "%" }] } }

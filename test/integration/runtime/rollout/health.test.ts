@@ -34,9 +34,8 @@ function pages(texts: Readonly<Record<string, string>>, credentials?: string): R
 async function stateOf(service: string, roles: string, versions = "mesos = 1.4.1"): Promise<string> {
   const text = `cluster c { os = debian12  versions { ${versions} } }\nnode n at ${address}\n${roles}`;
   writeFileSync(join(folder, "c.mesos"), text);
-  const { exitCode, messages } = await mesosc(["compile", "c.mesos", "-o", "out", "--format", "ansible", "--force"], {
-    folder,
-  });
+  const words = ["compile", "c.mesos", "-o", "out", "--format", "ansible", "--force", "--undeployed"];
+  const { exitCode, messages } = await mesosc(words, { folder });
   if (exitCode !== 0) throw new Error(messages);
   const script = join(folder, `out/n/.services/${service}.sh`);
   const path = `${folder}:${process.env["PATH"] ?? ""}`;

@@ -33,6 +33,9 @@ const faults: Readonly<Record<string, readonly string[]>> = {
   "compose-on-each-host": ["setting-ineffective"],
   // The file with the passwords is missing.
   "compose-relative-mounts": ["option-required"],
+  // Agents that leave their containers lose their tasks, so the first rollout is blocked.
+  "containers-as-typed": ["way-unsafe"],
+  mesoscloud: ["way-unsafe"],
   // A host's data is in a volume whose location is unknown, and an assumption could start the server without it.
   "docker-run": ["members-differ", "wrong-type"],
   "invalid-setting": ["wrong-type"],

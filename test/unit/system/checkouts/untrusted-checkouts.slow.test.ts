@@ -19,7 +19,9 @@ import type { Job, Report } from "./runner.ts";
 
 const cluster = (clients: number): string => `cluster prod { os = debian12 }
 node zk1 at 192.0.2.1
+# mesosc: allow way-unsafe the imported state has no digest key
 ensemble main on zk1 { tls = true  maxClientCnxns = ${clients} }
+# mesosc: allow identity-changed the edit has to be written
 agents on zk1 { attributes { rack = "r${clients}" } }
 include "parts/**/*.mesos"
 `;
