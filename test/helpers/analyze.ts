@@ -66,7 +66,7 @@ export function analysisOf(files: Files, given: Given = {}): Analysis {
   const [main] = found;
   if (main === undefined) throw new Error("at least one file is required");
   const secrets: Given = given.withoutSecrets === true ? {} : given;
-  const record = given.previous === undefined ? given.previousRecord : recordIn(given.previous);
+  const record = given.previous === undefined ? given.previousRecord : recordIn(given.previous, secrets);
   return analyze({
     main,
     find: findIn(found),
@@ -89,8 +89,8 @@ export function analysisOf(files: Files, given: Given = {}): Analysis {
 }
 
 /** The deployed state of a cluster file, ignoring its errors. */
-function recordIn(source: string): ClusterRecord | undefined {
-  const { cluster } = analysisOf(source);
+function recordIn(source: string, { environment = {} }: Given): ClusterRecord | undefined {
+  const { cluster } = analysisOf(source, { environment });
   return cluster && recordOf(cluster);
 }
 

@@ -106,9 +106,11 @@ scenario("a removed ensemble is restored from the backup of any one server", { b
 });
 
 scenario("an ensemble is renamed and moved, and that is reverted", { hosts: 6, baseline }, async (run) => {
-  await abandon(run, declared("4..6", "other", "ids = { z4: 1, z5: 2, z6: 3 }"), run.servers);
+  const allowing = (file: string): string =>
+    file.replaceAll(/^(?:ensemble|client) /gm, "# mesosc: allow state-moved the data isn't needed\n$&");
+  await abandon(run, allowing(declared("4..6", "other", "ids = { z4: 1, z5: 2, z6: 3 }")), run.servers);
   // This run pauses for the client before it stops `other`, so it needs no name.
-  await assertFinishes(run, baseline);
+  await assertFinishes(run, allowing(baseline));
   await assertReturned(run);
 });
 

@@ -83,6 +83,7 @@ const otherVariables = {
       "SCREENSHOTS",
       "TABLE",
       "UPDATE",
+      "VERDICT_EDITS",
       "ZOOKEEPER_VERSION",
     ],
   ],

@@ -121,7 +121,7 @@ test("reports drift", async () => {
   expect(status.exitCode).toBe(1);
   const { results, messages } = await run("plan", "c.mesos", "--from", "nodes");
   expect(messages).toContain("nodes has no files for a3, so the plan adds their services\n");
-  expect(messages).toContain("comparing with the files collected from the hosts (nodes)\n");
+  expect(messages).toContain("compared with the files collected from the hosts (nodes)\n");
   expect(results).toMatch(/^m1 +zookeeper +tickTime 9999 → 2000 /m);
   expect(results).toMatch(/^x9 +mesos-slave +removed /m);
 });
