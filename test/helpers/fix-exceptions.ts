@@ -38,7 +38,6 @@ export const fixExceptions: Readonly<Record<string, readonly FixException[]>> = 
   "either of two places can be the mistake": [
     "duplicate-name",
     "duplicate-value",
-    "ensemble-outdated",
     "gpus-mismatch",
     "limits-disagree",
     "masters-regions",
