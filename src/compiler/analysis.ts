@@ -106,12 +106,9 @@ function mask({ diagnostics, allowed, valid }: Review, { sources, definitions, c
 /**
  * For a command that checks the cluster file before it compares. If that has failed for a missing statement, the earlier state may
  * have better advice: after `zk[1..3]` became `zk[1,3,4]`, `myid-changed` has the IDs that `myid-positional` can only ask for.
- * Never turns a failed analysis into a successful one.
  */
 export function analyzeAgain(alone: Analysis, comparison: Comparison | undefined): Analysis {
-  if (comparison === undefined) return alone;
-  const compared = analyze({ ...alone.input, comparison });
-  return alone.checked === undefined && compared.checked !== undefined ? alone : compared;
+  return comparison === undefined ? alone : analyze({ ...alone.input, comparison });
 }
 
 /** The diagnostics of a base are compared with those of the cluster, so neither can be masked yet. */
