@@ -110,7 +110,9 @@ describe("without its secrets", () => {
   test.each(all.filter(([, files]) => JSON.stringify(files).includes("secret(")))("%s", (name, files, given) => {
     const known = analysisOf(files, given);
     const unknown = analysisOf(files, { ...given, withoutSecrets: true });
-    expect(findings(unknown).filter((finding) => !findings(known).includes(finding))).toEqual([]);
+    // A password of the earlier state can't be compared with a missing secret, and the verdict has to say so.
+    const skipped = given.previous === undefined ? [] : [expect.stringMatching(/^comparison-skipped: `\w+secret`/)];
+    expect(findings(unknown).filter((finding) => !findings(known).includes(finding))).toEqual(skipped);
     expect(drawCluster(unknown)).toContain("<svg");
     if (name in kinds) expect(known.checked, findings(known).join("\n")).toBeDefined();
     if (known.checked === undefined) return;
