@@ -5,7 +5,8 @@ export type RuleName =
   | "file"
   | ("declaration" | "amendment")
   | ("include" | "let" | "cluster" | "group" | "node" | "ensemble" | "masters" | "agents" | "framework" | "client")
-  | ("addresses" | "address" | "instance" | "placement" | "selector" | "exclusion")
+  | ("data" | "addresses" | "address" | "instance" | "placement")
+  | ("selector" | "exclusion" | "term" | "equality" | "labelValue")
   | ("block" | "override" | "section" | "setting" | "removal" | "reservation")
   | ("value" | "argument" | "list" | "map" | "entry" | "flagValue");
 
@@ -55,6 +56,7 @@ const literals = {
   client: t.Client,
   amend: t.Amend,
   drop: t.Drop,
+  from: t.From,
   on: t.On,
   at: t.At,
   as: t.As,

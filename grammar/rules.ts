@@ -15,7 +15,7 @@ export const rules = grammar(($) => ({
   let:         seq("let", NAME, "=", $.value),
   cluster:     seq("cluster", NAME, optional($.block)),
   group:       seq("group", NAME, "=", $.selector),
-  node:        seq("node", NAME, optional($.addresses), optional($.block)),
+  node:        seq("node", NAME, optional($.data), optional($.addresses), optional($.block)),
   ensemble:    seq("ensemble", NAME, optional($.placement), optional($.block)),
   masters:     seq("masters", $.placement, optional($.block)),
   agents:      seq("agents", optional(NAME), $.placement, optional($.block)),
@@ -23,12 +23,17 @@ export const rules = grammar(($) => ({
   client:      seq("client", NAME, optional($.instance), optional($.addresses), optional($.block)),
 
   // Clauses
+  data:        seq("from", $.address),
   addresses:   seq("at", commaSep1($.address)),
-  address:     choice(seq(NAME, optional($.argument)), STRING, VARIABLE),
+  address:     choice(seq(NAME, optional($.argument), optional($.equality)), STRING, VARIABLE),
   instance:    seq("as", NAME),
   placement:   seq("on", $.selector),
-  selector:    seq(commaSep1(NAME), optional($.exclusion)),
-  exclusion:   seq("except", commaSep1(NAME)),
+  selector:    seq(commaSep1($.term), optional($.exclusion)),
+  exclusion:   seq("except", commaSep1($.term)),
+  term:        seq(NAME, optional($.equality)),
+  // The value of a label: `rack = a`. Among values, it is valid only in `observers`.
+  equality:    seq("=", $.labelValue),
+  labelValue:  choice(WORD, STRING, VARIABLE),
 
   // Blocks
   block:       seq("{", repeat(choice($.override, $.removal, $.section, $.setting)), "}"),
@@ -40,7 +45,7 @@ export const rules = grammar(($) => ({
   reservation: seq("(", WORD, ")"),
 
   // Values
-  value:       choice(seq(WORD, optional($.argument)), STRING, VARIABLE, $.list, $.map),
+  value:       choice(seq(WORD, optional($.argument), optional($.equality)), STRING, VARIABLE, $.list, $.map),
   argument:    seq("(", $.value, ")"),
   list:        seq("[", commaSep($.value), "]"),
   map:         seq("{", commaSep($.entry), "}"),

@@ -103,6 +103,8 @@ export const Framework = keyword("framework");
 export const Client = keyword("client");
 export const Amend = keyword("amend", Modifier);
 export const Drop = keyword("drop", Modifier);
+/** An ordinary name, except after the pattern of a `node` declaration. */
+export const From = keyword("from", Name);
 export const On = keyword("on", Clause);
 export const At = keyword("at", Clause);
 export const As = keyword("as", Clause);
@@ -227,6 +229,7 @@ export const allTokens: TokenType[] = [
   ...declarationKeywords,
   Amend,
   Drop,
+  From,
   On,
   At,
   As,

@@ -13,7 +13,7 @@ import { link, type Linked } from "./link/link.ts";
 import { withSyntaxRemedies } from "./link/remedies/syntax-errors.ts";
 import type { CompilerHost } from "./link/values/compiler-host.ts";
 import { withCutValues } from "./link/values/cut-values.ts";
-import { withJsonLocation } from "./link/values/json-file.ts";
+import { withJsonLocations } from "./link/values/json-diagnostics.ts";
 import type { CheckedCluster, Cluster } from "./model/cluster.ts";
 import { isError, isOwnError, report, type ChangeFindings, type RawDiagnostics, type Report } from "./reporting.ts";
 import { noSettings, type Settings } from "./settings/settings.ts";
@@ -187,7 +187,7 @@ function check(parsed: Parsed, linked: Linked, input: AnalysisInput, selected = 
   const raw: RawDiagnostics = {
     isComplete,
     fromSource,
-    fromChecks: fromChecks.map(withJsonLocation),
+    fromChecks: withJsonLocations(fromChecks),
     fromComparingBases: isComplete ? bases.flatMap((each) => compareWithBase(linked, each)) : [],
     sharedWithBase: [...parsed.diagnostics, ...(base?.diagnostics ?? [])],
     findFileClashes: () => (clashes ??= isComplete ? fileClashes(cluster) : []),
@@ -203,7 +203,7 @@ function collectSourceDiagnostics(
 ): readonly Diagnostic[] {
   const advised = linked.diagnostics.map((each) => withVersionForOption(each, linked.cluster, parsed.files));
   // A fix inside a `let` would change every use of the variable, so it is only suggested.
-  const fromLinking = withSuggestionsInLets(advised.map(withJsonLocation), parsed.files);
+  const fromLinking = withSuggestionsInLets(withJsonLocations(advised), parsed.files);
   // A comment marker inside an unquoted value cuts the value short, which can cause errors in either stage.
   return withCutValues([...parsed.diagnostics, ...fromLinking], parsed.files, host.definitions, targets);
 }

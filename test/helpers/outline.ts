@@ -19,7 +19,13 @@ export function outline(syntax: Syntax | undefined): string {
     case "group":
       return head("group", syntax.name, "=", syntax.selector);
     case "node":
-      return head("node", syntax.pattern, `at <${all(syntax.addresses)}>`, syntax.block);
+      return head(
+        "node",
+        syntax.pattern,
+        ...(syntax.data ? ["from", syntax.data] : []),
+        `at <${all(syntax.addresses)}>`,
+        syntax.block,
+      );
     case "ensemble":
       return head("ensemble", syntax.name, "on", syntax.selector, syntax.block);
     case "masters":
@@ -34,6 +40,8 @@ export function outline(syntax: Syntax | undefined): string {
       return head("unknown", syntax.keyword);
     case "selector":
       return `<${all(syntax.terms)}${syntax.except.length > 0 ? ` except ${all(syntax.except)}` : ""}>`;
+    case "label":
+      return head(syntax.key, "=", syntax.value);
     case "block":
       return `{${syntax.items.map(outline).join("; ")}}`;
     case "setting":

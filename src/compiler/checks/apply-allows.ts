@@ -7,7 +7,7 @@ import { pathTo } from "../link/fix-safety.ts";
 import { findAllows, type Allow } from "../syntax/allows.ts";
 import type { FileSyntax } from "../syntax/syntax.ts";
 import { position } from "../text/line-column.ts";
-import type { Source } from "../text/source.ts";
+import { inClusterFile, type Source } from "../text/source.ts";
 import { allowMalformed, allowUnused } from "./codes.ts";
 import { groupBy } from "../../support/group-by.ts";
 
@@ -85,7 +85,8 @@ function validateComment({ instead, code, reason }: Allow, codes: Codes): Words 
 const allowsIn = memoize(findAllows);
 
 /** An option in a list of several lines can also be allowed where the list starts, because existing cluster files have comments there. */
-function lineKeysOf({ code: { code }, span }: Diagnostic, files: readonly FileSyntax[]): readonly string[] {
+function lineKeysOf(diagnostic: Diagnostic, files: readonly FileSyntax[]): readonly string[] {
+  const [{ code }, span] = [diagnostic.code, inClusterFile(diagnostic.span)];
   const lists = code === "jvm-refused" ? pathTo(span, files).filter(({ kind }) => kind === "list") : [];
   const starts = [span.start, ...lists.map((list) => list.span.start)];
   return starts.map((start) => lineKey(code, span.source, position(span.source, start).line));

@@ -8,6 +8,7 @@ import { existingFilesAt } from "../diagnostics/spell.ts";
 import { collapseRanges } from "../link/names/collapse-ranges.ts";
 import { compileGlob, isGlob } from "../link/names/glob.ts";
 import { expandPattern } from "../link/names/patterns.ts";
+import { isOpenEnded } from "../link/nodes/selectors.ts";
 import { membersOn, type Cluster, type Ensemble, type Member, type Node, type Role } from "../model/cluster.ts";
 import { blockSetting } from "../model/member-settings.ts";
 import { nodeNames } from "../model/role-title.ts";
@@ -201,7 +202,7 @@ function extendSelector(selector: SelectorSyntax, names: readonly string[]): Ste
   const last = selector.terms.at(-1);
   if (last === undefined) return undefined;
   const [range, rest] = collapse([...expandTerm(last), ...names]);
-  const canMerge = !isGlob(last.text) && (last.text.includes("[") || selector.terms.length === 1);
+  const canMerge = !isOpenEnded(last) && (last.text.includes("[") || selector.terms.length === 1);
   return canMerge && range !== undefined && rest === undefined
     ? editSelector(selector, last.span, range)
     : editSelector(selector, endOf(last.span), `, ${collapse(names).join(", ")}`);
@@ -210,7 +211,8 @@ function extendSelector(selector: SelectorSyntax, names: readonly string[]): Ste
 /** Undefined unless `name` is the last node that the selector lists, and no wildcard matches it. */
 function shortenSelector(selector: SelectorSyntax, name: string): Step | undefined {
   const names = selector.terms.flatMap(expandTerm);
-  const isAlsoMatched = names.some((each) => isGlob(each) && compileGlob(each)(name));
+  const hasLabels = selector.terms.some(({ label }) => label !== undefined);
+  const isAlsoMatched = hasLabels || names.some((each) => isGlob(each) && compileGlob(each)(name));
   if (selector.except.length > 0 || isAlsoMatched || names.indexOf(name) !== names.length - 1) return undefined;
   const terms = selector.terms.slice(0, -1).map(({ span }) => spanText(span));
   const rest = collapse(selector.terms.slice(-1).flatMap(expandTerm).slice(0, -1));

@@ -459,6 +459,21 @@ ensemble main on m[1..3]`,
   help: () => "add `cluster NAME { os = … }`, or compile the file that includes this one",
 });
 
+export const myidMissing = declareError({
+  code: "myid-missing",
+  title: "server from data without an ID",
+  why: `A ZooKeeper server must keep its ID. If a JSON file decides which nodes are servers, a position would change whenever a host appears or disappears, and servers that disagree about IDs can lose their quorum or elect two leaders.
+
+In such an ensemble, a server's ID is therefore the number at the end of its name, from 1 to 255. List the other servers in \`ids\`.`,
+  bad: `
+node * from json("hosts.json")
+ensemble main on *
+                 ^ no number from 1 to 255 at the end of the name`,
+  good: ["main on *", "main on * { ids = { ash: 1, elm: 2, oak: 3 } }"],
+  context: { otherFiles: { "hosts.json": '{ "ash": "10.0.0.1", "elm": "10.0.0.2", "oak": "10.0.0.3" }\n' } },
+  ...fromWords,
+});
+
 export const myidRange = declare({
   code: "myid-range",
   severity: "warning",
@@ -853,6 +868,22 @@ node m[1..3] at 10.0.0.[1..3] {
   message: () => 'the whitespace after `"""` adds a blank line at the start of the string',
   label: () => "followed by whitespace",
   help: () => "remove the whitespace; to start with an empty line, add one below",
+});
+
+export const selectorAmbiguous = declare<Words>({
+  code: "selector-ambiguous",
+  severity: "warning",
+  title: "comma that may be meant as a second condition",
+  why: `A comma in a selector adds nodes, so \`role = agent, rack = a\` selects every agent and every node in rack a. In Kubernetes, the same text selects only the nodes that have both labels.
+
+To configure the nodes that match both terms, put one \`on\` block inside the other, or inside the role. To select the nodes that match either, declare a group for one of the terms.`,
+  bad: `
+node m[1..3] at 10.0.0.[1..3] { rack = a }
+node a[1..2] at 10.0.1.[1..2] { rack = a  role = agent }
+agents on role = agent, rack = a
+                        ^^^^^^^^ adds nodes`,
+  good: ["agent, rack = a", "agent { on rack = a { gc_delay = 3d } }"],
+  ...fromWords,
 });
 
 export const settingMisplaced = declare<Words>({

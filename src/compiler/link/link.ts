@@ -25,6 +25,7 @@ import { groupDeclarations, type Declarations } from "./names/declarations.ts";
 import { collectFindings, type Findings, type Reference } from "./names/findings.ts";
 import { readCertificateNames, readCertificateSettings } from "./nodes/certificates.ts";
 import { checkVersions, platformOf, readClusterBlock, readInstall } from "./nodes/cluster-block.ts";
+import { checkDataLabels } from "./nodes/data-labels.ts";
 import { createFirewallReader } from "./nodes/firewall.ts";
 import { checkLabels } from "./nodes/labels.ts";
 import { makeNodes, type Nodes } from "./nodes/nodes.ts";
@@ -42,6 +43,7 @@ import { withAmbiguities } from "./values/ambiguous.ts";
 import { createCertificateReader } from "./values/certificate-files.ts";
 import type { MissingSecret, SecretUse } from "./values/functions.ts";
 import type { CompilerHost } from "./values/compiler-host.ts";
+import type { NodeLookup } from "./values/json-file.ts";
 import { createResolver, type Resolver } from "./values/resolve.ts";
 import { checkStrings } from "./values/pasted-text.ts";
 import { applyAmendments, findAmendments, suggestAmend, type Amendments } from "./amend/amendments.ts";
@@ -71,6 +73,7 @@ export interface Linked {
   /** Secrets that couldn't be read. Each has its own diagnostic, which isn't in `diagnostics`. */
   readonly missingSecrets: readonly MissingSecret[];
   readonly secretUses: readonly SecretUse[];
+  readonly nodeLookups: readonly NodeLookup[];
   readonly includes: Includes;
   readonly amendments: Amendments;
   /** Undefined without amendments. */
@@ -160,6 +163,7 @@ export function link(
     lets: [...declarations.lets.keys()],
     missingSecrets: [...resolver.missingSecrets(), ...certificates.missingSecrets()],
     secretUses: [...resolver.secretUses(), ...certificates.secretUses()],
+    nodeLookups: resolver.nodeLookups(),
     includes,
     amendments,
     inheritance: inheritanceOf(files, includes, amendments),
@@ -181,7 +185,7 @@ function collectNames({ files, mainSource, includes, targets, findings }: LinkIn
 
 function linkInfrastructure(
   { mainSource, targets, host, findings }: LinkInput,
-  { amendedFiles, declarations, clusterName, clusterSpan, uses }: Names,
+  { amendments, amendedFiles, declarations, clusterName, clusterSpan, uses }: Names,
 ): Infrastructure {
   const { report, note } = findings;
   const resolver = createResolver(clusterName, declarations, host, findings);
@@ -192,10 +196,12 @@ function linkInfrastructure(
   const nodes = makeNodes(amendedFiles, {
     resolver,
     report,
+    uses,
+    amendments,
     platformOf: (block, view) => platformOf(block, clusterBlock, view, targets, resolver, report),
     firewallOf: createFirewallReader(clusterBlock, { resolver, report, hasClients, uses }),
   });
-  const selectors = createSelectors(nodes, declarations.groups, findings);
+  const selectors = createSelectors(nodes, declarations.groups, resolver, findings);
 
   const cluster: LinkContext["cluster"] = { name: clusterName, span: clusterSpan, block: clusterBlock };
   const certificateSettings = readCertificateSettings(mainSource, host, { cluster, resolver, report });
@@ -244,7 +250,9 @@ function validateRemaining(
     // This skips the values for which a role has already reported an error, so it must follow the roles.
     checkUnusedDeploymentSettings(block, findings.diagnostics, context);
   }
-  checkLabels(nodes, { cluster: declarations.cluster, roles: daemons.roles }, uses, context);
+  const declared = { cluster: declarations.cluster, roles: daemons.roles };
+  checkLabels(nodes, declared, uses, context);
+  checkDataLabels(nodes, declared, uses, report);
   checkGroups(declarations, nodes, context);
   checkLets(declarations, resolver);
   for (const file of files) checkStrings(file, report);

@@ -5,18 +5,17 @@ import { groupBy } from "../../support/group-by.ts";
 import { memoize } from "../../support/memoize.ts";
 import type { Node, Role } from "../model/cluster.ts";
 import { roleTitle } from "../model/role-title.ts";
-import type { FileSyntax, WordSyntax } from "../syntax/syntax.ts";
+import type { DeclarationSyntax, FileSyntax, WordSyntax } from "../syntax/syntax.ts";
 import { visit } from "../syntax/walk.ts";
 import { spanText, type Span } from "../text/source.ts";
 import { unusedDeclaration } from "./codes.ts";
 import type { Declarations } from "./names/declarations.ts";
 import { type Findings, nameIn } from "./names/findings.ts";
-import { isGlob } from "./names/glob.ts";
 import type { NodeDraft, Nodes } from "./nodes/nodes.ts";
-import type { Selectors } from "./nodes/selectors.ts";
+import { isOpenEnded, type Selectors } from "./nodes/selectors.ts";
 import type { LinkedRoles } from "./roles/link-roles.ts";
 
-/** Collects all variable references and interpolation paths, including those in blocks with errors. */
+/** Collects all variable references and interpolation paths, including those in blocks with errors. `on rack = a` uses `node.rack`. */
 export function collectUses(files: readonly FileSyntax[]): ReadonlyMap<string, readonly Span[]> {
   return merge(files.map(usesInFile));
 }
@@ -24,14 +23,21 @@ export function collectUses(files: readonly FileSyntax[]): ReadonlyMap<string, r
 const usesInFile = memoize(({ declarations }: FileSyntax): ReadonlyMap<string, readonly Span[]> => {
   const uses = new Map<string, Span[]>();
   for (const declaration of declarations) {
-    if (!spanText(declaration.span).includes("$")) continue;
+    if (!mayHaveUses(declaration)) continue;
     visit(declaration, (syntax) => {
+      if (syntax.kind === "label") add(uses, `node.${syntax.key.text}`, [syntax.key.span]);
       if (syntax.kind === "let-reference") add(uses, syntax.name, [nameIn(syntax)]);
       if (syntax.kind === "interpolation") add(uses, syntax.path, [nameIn(syntax)]);
     });
   }
   return uses;
 });
+
+/** Much faster than visiting the syntax, for files with thousands of plain declarations. */
+function mayHaveUses({ kind, span }: DeclarationSyntax): boolean {
+  const text = spanText(span);
+  return text.includes("$") || (kind !== "node" && kind !== "let" && text.includes("="));
+}
 
 function merge(all: readonly ReadonlyMap<string, readonly Span[]>[]): ReadonlyMap<string, readonly Span[]> {
   const merged = new Map<string, Span[]>();
@@ -59,7 +65,7 @@ export function findIdleNodes(
     const included = new Set(selector.terms.flatMap(select));
     // `agents on * except m*` divides the nodes among the roles, so an m4 without a role is still an oversight.
     const settingAside = selector.except.filter(
-      (term) => !isGlob(term.text) || !select(term).some((each) => used.has(each)),
+      (term) => !isOpenEnded(term) || !select(term).some((each) => used.has(each)),
     );
     for (const draft of settingAside.flatMap(select)) if (included.has(draft)) idle.delete(draft);
   }
@@ -97,6 +103,16 @@ export function reportUnused(
   for (const [{ pattern }, declared] of groupBy([...drafts.values()], ({ syntax }) => syntax)) {
     const withoutRole = declared.filter(({ node }) => idleNodes.has(node)).map(({ node }) => node.name);
     if (pattern === undefined || withoutRole.length === 0) continue;
+    const them = withoutRole.length === 1 ? "it" : "them";
+    const entry = declared.find(({ node }) => idleNodes.has(node))?.node.entry;
+    if (entry !== undefined) {
+      const message = `${formatList(withoutRole)} ${withoutRole.length === 1 ? "has" : "have"} no role, so mesosc generates no files for ${them}`;
+      const help = `check the labels, add ${them} after \`on\` in a role, or write \`drop node ${withoutRole.length === 1 ? withoutRole[0] : "PATTERN"}\``;
+      report(
+        diagnose(unusedDeclaration, entry, { what: "node", message, label: "no selector matches this node", help }),
+      );
+      continue;
+    }
     const node = `node \`${pattern.text}\``;
     const [message, label] =
       withoutRole.length === declared.length
@@ -105,7 +121,6 @@ export function reportUnused(
             `${formatList(withoutRole)} in ${node} ${withoutRole.length === 1 ? "has" : "have"} no role`,
             "some nodes have no role",
           ];
-    const them = withoutRole.length === 1 ? "it" : "them";
     const help = `add ${them} after \`on\` in ${likelyRoles(declared, roles)}, or remove ${them}: mesosc generates no files for a node without a role`;
     report(diagnose(unusedDeclaration, pattern.span, { what: "node", message, label, help }));
   }

@@ -86,6 +86,8 @@ export interface Node {
   readonly name: string;
   /** The pattern that declares the node. */
   readonly span: Span;
+  /** For a node from data: the key of its entry. */
+  readonly entry?: Span | undefined;
   /** The value after `at` (`10.0.0.1`, `2001:db8::1`, `m1.example.com`); undefined without `at`. */
   readonly address: Address | undefined;
   /** The address is unknown because of an error, so the node's name doesn't stand for it. */
@@ -140,6 +142,8 @@ export interface Ensemble extends RoleCommon {
   readonly external: boolean;
   /** For an external ensemble: the ensemble whose servers it lists under different addresses. */
   readonly aliasOf?: string | undefined;
+  /** Set if data decides which nodes are servers. A server's default ID is then the number in its name, and not its position. */
+  readonly hasIdsFromNames?: boolean;
   /** The addresses for clients and for other members, in ID order. */
   readonly servers: readonly EnsembleServer[];
 }

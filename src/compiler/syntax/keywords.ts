@@ -14,7 +14,7 @@ export type LookAhead = (distance: number) => Token;
 
 /** Changes a keyword token to an ordinary word in place, so that later lookbehind doesn't expect a name after it. */
 export function demoteKeyword(token: Token): void {
-  if (!isOf(token, t.Keyword) && !isOf(token, t.Clause)) return;
+  if (!isOf(token, t.Keyword) && !isOf(token, t.Clause) && !isOf(token, t.From)) return;
   token.tokenType = t.Bare;
   token.tokenTypeIdx = t.Bare.tokenTypeIdx ?? token.tokenTypeIdx;
 }
@@ -73,7 +73,7 @@ const afterName = new Map<TokenType, readonly TokenType[]>([
   [t.Let, [t.Equals]],
   [t.Group, [t.Equals]],
   [t.Cluster, [t.LeftBrace]],
-  [t.Node, [t.At, t.LeftBrace]],
+  [t.Node, [t.From, t.At, t.LeftBrace]],
   [t.Ensemble, [t.On, t.LeftBrace]],
   [t.Agents, [t.On]],
   [t.Framework, [t.On, t.As]],

@@ -405,10 +405,21 @@ export function connective(text: string, meant: "," | "except", what: "addresses
 }
 
 /** `on role=worker`. `selector` names the nodes that have the label. */
-export function labelSelector(text: string, selector: string | undefined): Problem {
-  const nodes = selector === undefined ? "NODES" : excerpt(selector);
-  const help = `select nodes by name or pattern, as in \`on ${nodes}\`; to name the set, declare \`group NAME = ${nodes}\``;
-  return { message: `a label can't select nodes: ${quote(text)}`, label: "expected a node or a group", help };
+export function labelOperator(text: string, selector: string): Problem {
+  const help = `write \`${excerpt(selector)}\``;
+  return { message: `a selector compares a label only with \`=\`, found ${quote(text)}`, label: "expected `=`", help };
+}
+
+/** `on a* where rack = r1`, or `on role = agent and rack = r1`. */
+export function labelFilter(text: string, term: string): Problem {
+  const help = `to configure those nodes, put \`on ${excerpt(term)} { … }\` in the role's block; to leave out the others, use \`except\``;
+  return { message: `a selector can't require two conditions: ${quote(text)}`, label: "second condition", help };
+}
+
+/** `on rack = [a, b]`. */
+export function labelList(key: string): Problem {
+  const help = `repeat the label for each value: \`${excerpt(key)} = a, ${excerpt(key)} = b\``;
+  return { message: "a selector compares a label with one value, found a list", label: "expected one value", help };
 }
 
 /** `framework marathon batch`. `head` is the keyword and the product. */

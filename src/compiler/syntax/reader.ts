@@ -18,7 +18,7 @@ import { partOf, spanText, type Source, type Span } from "../text/source.ts";
 import { syntaxError } from "./codes.ts";
 import { startsDeclaration } from "./keywords.ts";
 import * as problems from "./problem.ts";
-import type { Syntax, WordSyntax } from "./syntax.ts";
+import { selectorSetting, type Syntax, type WordSyntax } from "./syntax.ts";
 import type { Parts } from "./tree.ts";
 
 const emptySource: Source = { uri: "", name: "", text: "" };
@@ -28,6 +28,8 @@ interface OpenBracket {
   readonly closer: problems.Closer;
   /** Whether its items are separated by commas. */
   readonly hasCommas: boolean;
+  /** Whether it is the value of `observers`, whose items are the terms of a selector. */
+  readonly hasTerms: boolean;
   /** In a list, the values that lack quotes. They are reported together. */
   readonly unquoted: Span[];
 }
@@ -118,6 +120,7 @@ export abstract class Reader extends GrammarParser<Parts> {
     if (this.isNext(t.Comma) || this.startsDeclaration()) return false;
     const isSeparated = this.isNext(t.Separator, 0);
     if (this.isNext(t.Word) || this.isNext(t.Text)) {
+      if (this.startsLabelTerm()) return true;
       // `b` is the next key in `a = b = 1`, and in `a b { … }`.
       if (this.isNext(t.Equals, 2) || (!isSeparated && this.isNext(t.LeftBrace, 2))) return false;
       // The value in `zk: zk1:2181` lacks quotes.
@@ -131,6 +134,18 @@ export abstract class Reader extends GrammarParser<Parts> {
     // `on b = 1`, `on` is the value and `b` is the next key.
     const isOverride = this.isNext(t.On) && this.isNext(t.Name, 2) && !startsLine(this.LA(2), this.LA(1));
     return !this.isNext(t.LeftBrace, 2) && !(isOverride && !this.isNext(t.Equals, 3));
+  }
+
+  /** Whether the value at `distance` is a label with its `=`, as in `observers = role = observer`, or an item of such a list. */
+  startsLabelTerm(distance = 1): boolean {
+    if (!this.isNext(t.Equals, distance + 1)) return false;
+    // On the line after `observers =`, it is more likely the next setting.
+    const isOnlyTerm = this.followsSelectorKey(distance) && !startsLine(this.LA(distance), this.LA(distance - 1));
+    return isOnlyTerm || this.innermost()?.hasTerms === true;
+  }
+
+  private followsSelectorKey(distance: number): boolean {
+    return this.isNext(t.Equals, distance - 1) && this.LA(distance - 2).image === selectorSetting;
   }
 
   /** Whether the next token is a comma followed by another value, and not by the next item of the block. */
@@ -257,7 +272,8 @@ export abstract class Reader extends GrammarParser<Parts> {
       this.mayHideCloser = false;
     }
     const closer = isOf(token, t.LeftBrace) ? "}" : isOf(token, t.LeftBracket) ? "]" : ")";
-    this.open.push({ token, closer, hasCommas: kind === "values", unquoted: [] });
+    const hasTerms = closer === "]" && this.followsSelectorKey(0);
+    this.open.push({ token, closer, hasCommas: kind === "values", hasTerms, unquoted: [] });
     if (this.open.length > maxBrackets) this.skipContents(token);
     return token;
   }
@@ -279,7 +295,11 @@ export abstract class Reader extends GrammarParser<Parts> {
     if (innermost === undefined || this.isNext(EOF)) return this.isNext(EOF);
     // A setting on its own line isn't in a list.
     const isSetting = this.isNext(t.Equals, 2) && this.isNext(t.Word) && startsLine(this.LA(1), this.LA(0));
-    return this.isNext(t.Closer) || this.startsDeclaration() || (isSetting && innermost.closer !== "}");
+    return (
+      this.isNext(t.Closer) ||
+      this.startsDeclaration() ||
+      (isSetting && innermost.closer !== "}" && !innermost.hasTerms)
+    );
   }
 
   /** Ends the innermost bracket, and reports it if `closer` is missing. */

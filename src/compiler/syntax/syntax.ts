@@ -28,6 +28,14 @@ export interface CommentSyntax extends Node<"comment"> {
 /** Unquoted text: a name, a key, a pattern, a number, `30s`, `0.23.0`, `main/mesos`, `10.0.0.[1..3]`, `zk://…`. */
 export interface WordSyntax extends Node<"word"> {
   readonly text: string;
+  /** Set for a term that selects nodes by label. Its text is then the whole of `rack = a`, which is no node's name. */
+  readonly label?: LabelSyntax;
+}
+
+/** `rack = a` in a selector. */
+export interface LabelSyntax extends Node<"label"> {
+  readonly key: WordSyntax;
+  readonly value: WordSyntax | StringSyntax | LetReferenceSyntax | undefined;
 }
 
 interface Declaration<Kind extends string> extends Node<Kind> {
@@ -58,6 +66,8 @@ export interface GroupSyntax extends Declaration<"group"> {
 
 export interface NodeSyntax extends Declaration<"node"> {
   readonly pattern: WordSyntax | undefined;
+  /** After `from`: a map with an entry for each node. */
+  readonly data?: AddressSyntax;
   /** Empty without `at`. */
   readonly addresses: readonly AddressSyntax[];
   readonly block: BlockSyntax | undefined;
@@ -187,6 +197,7 @@ export type Syntax =
   | FileSyntax
   | DeclarationSyntax
   | SelectorSyntax
+  | LabelSyntax
   | BlockSyntax
   | BlockItemSyntax
   | ValueSyntax
@@ -229,6 +240,9 @@ export const sectionWords = [
   "peer_users",
   "users",
 ] as const;
+
+/** The setting whose value is a term of a selector, or a list of terms. */
+export const selectorSetting = "observers";
 
 /** The words that can precede a declaration. */
 export const modifierWords = ["amend", "drop"] as const;

@@ -2,19 +2,27 @@
 import type { Literal, RuleName } from "../../../grammar/notation.ts";
 import type { Match } from "../../../grammar/parser.ts";
 import type { Token } from "../../../grammar/tokens.ts";
-import { partOf, type Span } from "../text/source.ts";
+import { partOf, spanText, type Span } from "../text/source.ts";
+import { plainText } from "./literal-value.ts";
 import type * as s from "./syntax.ts";
+
+type LabelValue = NonNullable<s.LabelSyntax["value"]>;
 
 /** The result of each rule and token that other rules use. */
 interface Results {
   WORD: s.WordSyntax;
   NAME: s.WordSyntax;
   STRING: s.StringSyntax;
+  data: s.AddressSyntax;
   addresses: readonly s.AddressSyntax[];
+  address: s.AddressSyntax;
   instance: s.WordSyntax;
   placement: s.SelectorSyntax;
   selector: s.SelectorSyntax;
   exclusion: readonly s.WordSyntax[];
+  /** Empty if the value is missing. */
+  equality: readonly LabelValue[];
+  labelValue: LabelValue;
   block: s.BlockSyntax;
   reservation: s.WordSyntax;
   value: s.ValueSyntax;
@@ -37,12 +45,21 @@ function keyOf({ WORD }: Parts): s.WordSyntax {
 
 function wordOrCall(
   word: s.WordSyntax | undefined,
-  argument: Parts["argument"],
+  { argument, equality }: Parts,
   span: Span,
 ): s.WordSyntax | s.CallSyntax | undefined {
-  if (word === undefined || argument === undefined) return word;
+  if (word === undefined || argument === undefined) return word && withLabel(word, equality, span);
   const call = { kind: "call", callee: word, argument: argument[0], span } as const;
   return argument.length > 1 ? { ...call, hasError: true } : call;
+}
+
+/** `rack=a` and `rack = "a"` get the same text, by which an amendment finds an override. */
+function withLabel(key: s.WordSyntax, equality: Parts["equality"], span: Span): s.WordSyntax {
+  if (equality === undefined) return key;
+  const [value] = equality;
+  const text = `${key.text} = ${value === undefined ? "" : (plainText(value) ?? spanText(value.span))}`;
+  const term = { kind: "word", text, label: { kind: "label", key, value, span }, span } as const;
+  return value === undefined || value.hasError === true || key.hasError === true ? { ...term, hasError: true } : term;
 }
 
 export const builders: Readonly<Record<RuleName, Builder>> = {
@@ -58,7 +75,9 @@ export const builders: Readonly<Record<RuleName, Builder>> = {
   let: ({ NAME, value }, span) => ({ kind: "let", name: NAME, value, span }),
   cluster: ({ NAME, block }, span) => ({ kind: "cluster", name: NAME, block, span }),
   group: ({ NAME, selector }, span) => ({ kind: "group", name: NAME, selector, span }),
-  node: ({ NAME, addresses = [], block }, span) => ({ kind: "node", pattern: NAME, addresses, block, span }),
+  node: ({ NAME, data, addresses = [], block }, span) => {
+    return { kind: "node", pattern: NAME, ...(data && { data }), addresses, block, span };
+  },
   ensemble: ({ NAME, placement, block }, span) => ({ kind: "ensemble", name: NAME, selector: placement, block, span }),
   masters: ({ placement, block }, span) => ({ kind: "masters", selector: placement, block, span }),
   agents: ({ NAME, placement, block }, span) => ({ kind: "agents", name: NAME, selector: placement, block, span }),
@@ -69,8 +88,9 @@ export const builders: Readonly<Record<RuleName, Builder>> = {
     return { kind: "client", target: NAME, name: instance, addresses, block, span };
   },
 
+  data: ({ address }, span) => address ?? { kind: "word", text: "", span, hasError: true },
   addresses: ({ items }) => items as s.AddressSyntax[],
-  address: ({ NAME, argument }, span, last) => wordOrCall(NAME, argument, span) ?? (last as s.AddressSyntax),
+  address: (parts, span, last) => wordOrCall(parts.NAME, parts, span) ?? (last as s.AddressSyntax),
   instance: ({ NAME }) => NAME,
   placement: ({ selector }) => selector,
   selector: ({ items, exclusion }, span) => {
@@ -78,6 +98,9 @@ export const builders: Readonly<Record<RuleName, Builder>> = {
     return { kind: "selector", terms: items as s.WordSyntax[], except: exclusion ?? [], span };
   },
   exclusion: ({ items }) => items as s.WordSyntax[],
+  term: ({ NAME, equality }, span) => NAME && withLabel(NAME, equality, span),
+  equality: ({ labelValue }) => (labelValue === undefined ? [] : [labelValue]),
+  labelValue: (_parts, _span, last) => last as LabelValue,
 
   block: ({ items }, span) => ({ kind: "block", items: items as s.BlockItemSyntax[], span }),
   override: ({ placement, block }, span) => ({ kind: "narrowing", selector: placement, block, span }),
@@ -92,7 +115,7 @@ export const builders: Readonly<Record<RuleName, Builder>> = {
     return WORD === undefined || closer === undefined ? { ...role, hasError: true } : role;
   },
 
-  value: ({ WORD, argument }, span, last) => wordOrCall(WORD, argument, span) ?? (last as s.ValueSyntax),
+  value: (parts, span, last) => wordOrCall(parts.WORD, parts, span) ?? (last as s.ValueSyntax),
   argument: ({ items }) => items as s.ValueSyntax[],
   list: ({ items, "]": closer }, span) => {
     const list = { kind: "list", items: items as s.ValueSyntax[], span } as const;

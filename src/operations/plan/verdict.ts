@@ -13,7 +13,7 @@ import { reportUnreadable, withEarlierState, type Candidate, type History } from
 import { helpText } from "../../compiler/diagnostics/advice.ts";
 import { diagnose, type Diagnostic } from "../../compiler/diagnostics/code.ts";
 import { formatList } from "../../compiler/diagnostics/wording.ts";
-import { withJsonLocation } from "../../compiler/link/values/json-file.ts";
+import { atJsonCall } from "../../compiler/link/values/json-diagnostics.ts";
 import type { CheckedCluster, Cluster } from "../../compiler/model/cluster.ts";
 import type { ClusterRecord } from "../../compiler/record/record.ts";
 import { changeCodes, isError, type Report } from "../../compiler/reporting.ts";
@@ -43,7 +43,7 @@ export function judgeChange(history: History, subject: Subject, { digestFiles, i
   if (cluster === undefined) return review();
   const { record, origin } = history;
   const reviewWith = (findings: readonly Diagnostic[], judged: readonly string[]): Review => {
-    const found = [...findings, ...reportUnreadable(history, cluster)].map(withJsonLocation);
+    const found = [...findings, ...reportUnreadable(history, cluster)].map(atJsonCall);
     // A snapshot is updated before the rollout, which still needs the `allow` comments.
     const { diagnostics, allowed, valid } = review({ found, judged: origin?.kind === "snapshot" ? [] : judged });
     const withNote = (each: Diagnostic): Diagnostic => withEarlierState(each, history);

@@ -4,8 +4,8 @@ import { firstOfEach, groupBy } from "../../../support/group-by.ts";
 import { advise, assignment } from "../../diagnostics/advice.ts";
 import { diagnose, type Diagnostic } from "../../diagnostics/code.ts";
 import { formatList } from "../../diagnostics/wording.ts";
-import { withJsonLocation } from "../../link/values/json-file.ts";
-import { inClusterFile } from "../../text/source.ts";
+import { atJsonCall } from "../../link/values/json-diagnostics.ts";
+import { inClusterFile, spanText } from "../../text/source.ts";
 import type { Linked } from "../../link/link.ts";
 import { joinNames } from "../../link/names/collapse-ranges.ts";
 import type { Client } from "../../model/clients/client.ts";
@@ -38,6 +38,7 @@ export function compareWithBase(own: Linked, other: Linked): readonly Diagnostic
   const overlaps = [...sharedName(cluster, base), ...hosts, ...paths, ...outdated];
   const values = [
     ...sharedSecrets(own, other, base.name),
+    ...sharedHostData(own, base),
     ...sharedAddresses(cluster, base),
     ...sharedAliases(cluster, base),
     ...sharedSources(cluster, base),
@@ -45,11 +46,8 @@ export function compareWithBase(own: Linked, other: Linked): readonly Diagnostic
     ...sharedClients(cluster, base),
   ];
   // A value that the cluster's own files repeat is shared on purpose.
-  const inherited = values.map(withJsonLocation).filter(({ span }) => own.inheritance?.sources.has(span.source));
-  return firstOfEach(
-    [...overlaps.map(withJsonLocation), ...inherited],
-    ({ code, span }) => `${code.code} ${spanKey(span)}`,
-  );
+  const inherited = values.map(atJsonCall).filter(({ span }) => own.inheritance?.sources.has(span.source));
+  return firstOfEach([...overlaps.map(atJsonCall), ...inherited], ({ code, span }) => `${code.code} ${spanKey(span)}`);
 }
 
 function sharedName({ name, span }: Cluster, base: Cluster): Diagnostic[] {
@@ -74,9 +72,34 @@ function sharedHosts(cluster: Cluster, base: Cluster): Diagnostic[] {
   return [...groupBy(shared, ({ address, span }) => inClusterFile(address?.span ?? span))].map(([span, found]) => {
     const nodes = found.map(({ name }) => name);
     const message = `${joinNames(nodes)} ${nodes.length === 1 ? "is also a host" : "are also hosts"} of cluster \`${base.name}\``;
+    const [{ entry, span: pattern }] = found;
     const help =
-      "set other addresses with `amend node PATTERN at ADDRESSES`, or remove the nodes with `drop node PATTERN`";
+      entry === undefined
+        ? "set other addresses with `amend node PATTERN at ADDRESSES`, or remove the nodes with `drop node PATTERN`"
+        : `read this cluster's hosts from its own file, with \`amend node ${spanText(pattern)} from json("PATH")\``;
     return diagnose(clusterOverlap, span, { message, label: "used by both clusters", help, nodes });
+  });
+}
+
+/** A JSON file with the address of the base's node describes that host, and not the one that has the node's name in this cluster. */
+function sharedHostData({ cluster, nodeLookups }: Linked, base: Cluster): Diagnostic[] {
+  const fileOf = ({ address }: Node): string | undefined => address?.span.source.uri;
+  const baseNodes = new Map(base.nodes.map((node) => [node.name, node]));
+  const replaced = (cluster?.nodes ?? []).filter((node) => {
+    const original = baseNodes.get(node.name);
+    return original !== undefined && hostOf(original) !== hostOf(node) && fileOf(original) !== fileOf(node);
+  });
+  const baseFiles = new Map(replaced.map(({ name }) => [name, baseNodes.get(name)?.address?.span.source.uri]));
+  const reads = [
+    ...nodeLookups.flatMap(({ source, names }) => names.map((name) => ({ source, name }))),
+    ...replaced.flatMap(({ name, settings }) =>
+      Array.from(settings.values(), ({ span }) => ({ source: span.source, name })),
+    ),
+  ].filter(({ source, name }) => baseFiles.get(name) === source.uri);
+  return [...groupBy(reads, ({ source }) => source.readBy)].map(([call, all]) => {
+    const message = `this cluster reads values for ${joinNames(all.map(({ name }) => name))} from ${all[0].source.name}, which describes the hosts of cluster \`${base.name}\``;
+    const help = "read them from this cluster's own file, in an amendment or with `${cluster.name}` in the path";
+    return diagnose({ ...valueInherited, severity: "error" }, call, { message, label: "describes other hosts", help });
   });
 }
 

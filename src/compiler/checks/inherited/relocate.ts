@@ -13,10 +13,11 @@ import type { Amendments } from "../../link/amend/amendments.ts";
 import { declarationAround, headOf, titleOf } from "../../link/amend/heads.ts";
 import { unusedDeclaration } from "../../link/codes.ts";
 import type { Linked } from "../../link/link.ts";
+import { atJsonCall } from "../../link/values/json-diagnostics.ts";
 import { spanKey } from "../../model/spans.ts";
 import type { DeclarationSyntax, FileSyntax, SettingSyntax, Syntax } from "../../syntax/syntax.ts";
 import { childrenOf } from "../../syntax/walk.ts";
-import { isWithin, spanText, type Span } from "../../text/source.ts";
+import { inClusterFile, isWithin, spanText, type Span } from "../../text/source.ts";
 import { baseCodes } from "./compare-with-base.ts";
 
 /** `shared` are the problems that the inherited files have on their own, which keep their location and their fix. */
@@ -36,7 +37,14 @@ export function relocate(
   const ownFix = (fix: Fix | undefined): Fix | undefined =>
     !isForTemplate(fix) && fix?.edits.some(({ span }) => sources.has(span.source)) === true ? undefined : fix;
 
-  return diagnostics.flatMap((diagnostic): Diagnostic[] => {
+  // A problem in a JSON file that only this cluster has must be allowed in this cluster's file, and not at the inherited call.
+  const needsOwnComment = (diagnostic: Diagnostic): boolean =>
+    diagnostic.code.allowable !== false &&
+    sources.has(inClusterFile(diagnostic.span).source) &&
+    !sharedByKey.has(keyOf(diagnostic));
+
+  return diagnostics.flatMap((found): Diagnostic[] => {
+    const diagnostic = needsOwnComment(found) ? atJsonCall(found) : found;
     const { code, span, related } = diagnostic;
     const own = { ...diagnostic, fix: ownFix(diagnostic.fix), otherFix: ownFix(diagnostic.otherFix) };
     if (!sources.has(span.source)) return [withReplacedList(own, files, amendments)];
@@ -150,6 +158,8 @@ function titleToAmend(declaration: DeclarationSyntax, files: readonly FileSyntax
 function partToAmend(syntax: Syntax, span: Span): string {
   if (syntax.kind === "let") return " = …";
   if (syntax.kind === "group") return " = NODES";
+  if (syntax.kind === "node" && syntax.data !== undefined && isWithin(span, syntax.data.span))
+    return ' from json("PATH")';
   if ("addresses" in syntax && syntax.addresses.some((address) => isWithin(span, address.span))) return " at ADDRESSES";
   const child = childrenOf(syntax).find((each) => isWithin(span, each.span));
   switch (child?.kind) {

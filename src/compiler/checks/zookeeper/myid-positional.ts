@@ -32,7 +32,7 @@ masters on m*`,
   *run(cluster) {
     const allServers = cluster.ensembles.flatMap(({ members }) => nodeNames(members));
     for (const ensemble of cluster.ensembles) {
-      const found = findUncertainId(ensemble, allServers);
+      const found = ensemble.hasIdsFromNames === true ? undefined : findUncertainId(ensemble, allServers);
       if (found === undefined) continue;
       const positions = keptIds(ensemble, new Map());
       const byName = keptIds(ensemble, numbersInNames(ensemble.servers));

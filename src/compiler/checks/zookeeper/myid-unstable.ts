@@ -2,6 +2,7 @@
 import { advise, assignment } from "../../diagnostics/advice.ts";
 import { replaceText } from "../../diagnostics/code.ts";
 import { formatList } from "../../diagnostics/wording.ts";
+import { numberInName } from "../../link/roles/ids.ts";
 import type { EnsembleServer } from "../../model/cluster.ts";
 import { blockSetting } from "../../model/member-settings.ts";
 import { selectorSpan } from "../../model/spans.ts";
@@ -48,12 +49,7 @@ ensemble main on m[1..3]
 function isUnstable({ id, idKey, member }: EnsembleServer): boolean {
   const { name = "", address } = member?.node ?? {};
   if (id === undefined || address?.matchedBy === undefined) return false;
-  return address.matchedBy === "position" ? idKey !== "address" : idKey === undefined && id !== numberIn(name);
-}
-
-/** 3 for `zk3` and `zk03.example.com`. NaN if the name has no such number. */
-function numberIn(name: string): number {
-  return Number(/(?<!\d)\d+$/.exec(name.split(".", 1)[0] ?? "")?.[0]);
+  return address.matchedBy === "position" ? idKey !== "address" : idKey === undefined && id !== numberInName(name);
 }
 
 /** The likely IDs of `zk1`, `zk3` and `zk4`, from before `zk2` was removed. Empty unless all are valid and distinct. */
@@ -61,7 +57,7 @@ export function numbersInNames(servers: readonly EnsembleServer[]): ReadonlyMap<
   const ids = new Map(
     servers.map(({ id = 0, idKey, member }): [string, number] => {
       const name = member?.node.name ?? "";
-      return [name, idKey === undefined ? numberIn(name) : id];
+      return [name, idKey === undefined ? numberInName(name) : id];
     }),
   );
   const valid = new Set([...ids.values()].filter((id) => id >= 1 && id <= 255));

@@ -1,9 +1,10 @@
 // Applies `amend` and `drop` to the declarations of included files, so that linking sees only ordinary declarations.
+import { memoize } from "../../../support/memoize.ts";
 import type { Report } from "../../catalog/value-type.ts";
 import { diagnose, type Diagnostic, type Words } from "../../diagnostics/code.ts";
 import { nearest } from "../../diagnostics/nearest.ts";
 import { didYouMean } from "../../diagnostics/wording.ts";
-import type { DeclarationSyntax, FileSyntax } from "../../syntax/syntax.ts";
+import type { DeclarationSyntax, FileSyntax, NodeSyntax } from "../../syntax/syntax.ts";
 import { childrenOf } from "../../syntax/walk.ts";
 import { partOf, type Source, type Span } from "../../text/source.ts";
 import { amendInvalid, duplicateName } from "../codes.ts";
@@ -11,8 +12,9 @@ import { includedBy, type Includes } from "../includes.ts";
 import { compileGlob, isGlob } from "../names/glob.ts";
 import { nearestPattern } from "../names/nearest-pattern.ts";
 import { diagnosePattern, expandPattern } from "../names/patterns.ts";
-import { declarationAround, headOf, subjectOf, titleOf } from "./heads.ts";
+import { declarationAround, headOf, isDrop, subjectOf, titleOf } from "./heads.ts";
 import { mergeDeclarations, selectorText } from "./merge.ts";
+import { changedAsWhole, findDataDeclarations, hasData, type NodeChange } from "./node-changes.ts";
 import { messageOf } from "../../diagnostics/describe.ts";
 
 /** A declaration and the changes to it. */
@@ -21,6 +23,8 @@ export interface History {
   readonly written: [DeclarationSyntax, ...DeclarationSyntax[]];
   /** Undefined if it was dropped. */
   result: DeclarationSyntax | undefined;
+  /** For `node … from`: the changes to its nodes, which can be applied only once the data is read. */
+  readonly nodeChanges: NodeChange[];
 }
 
 /** Has an entry for each declaration that was changed, and for each valid `amend` and `drop`. */
@@ -35,21 +39,65 @@ export function findAmendments(files: readonly FileSyntax[], includes: Includes,
   if (!files.some(hasChanges)) return amendments;
   const declarationsIn = new Map(files.map(({ span, declarations }) => [span.source, declarations]));
   const index: Index = new Map();
+  const withData = new Set<History>();
   for (const source of includes.keys()) {
     const declarations = declarationsIn.get(source) ?? [];
     for (const declaration of declarations) {
-      if (declaration.modifier === undefined) addTo(index, { written: [declaration], result: declaration });
+      if (declaration.modifier !== undefined) continue;
+      const history: History = { written: [declaration], result: declaration, nodeChanges: [] };
+      addTo(index, history);
+      if (hasData(declaration)) withData.add(history);
     }
     for (const change of declarations.filter(({ modifier }) => modifier !== undefined)) {
-      for (const history of findTargets(change, index, includedBy(includes)(source), report)) {
-        history.result = isDrop(change) ? undefined : mergeDeclarations(latest(history), change, report);
-        history.written.push(change);
+      const included = includedBy(includes)(source);
+      const fromData = change.kind === "node" ? findDataDeclarations(change, withData, included) : [];
+      const targets = findTargets(change, index, included, fromData, report);
+      for (const history of targets) {
+        apply(change, history, report);
         addTo(index, history);
+        if (hasData(history.result)) withData.add(history);
         for (const declaration of history.written) amendments.set(declaration, history);
       }
+      if (change.kind === "node") deferChange(change, fromData, targets.length > 0, amendments);
     }
   }
   return amendments;
+}
+
+function apply(change: DeclarationSyntax, history: History, report: Report): void {
+  const original = latest(history);
+  history.written.push(change);
+  if (isDrop(change)) history.result = undefined;
+  else if (hasData(original) && hasData(change)) {
+    // The block of a declaration has defaults for the entries, whereas that of an amendment overrides them.
+    history.result = mergeDeclarations(original, { ...change, block: undefined }, report);
+    // What the included files have changed in the other data may not exist in this data.
+    for (const each of history.nodeChanges) each.mustMatch &&= each.syntax.span.source === change.span.source;
+    if (change.block !== undefined)
+      history.nodeChanges.push({ syntax: { ...change, addresses: [] }, mustMatch: false });
+  } else history.result = mergeDeclarations(original, change, report);
+}
+
+/** Leaves a change of single nodes to the declarations that may read them from data. */
+function deferChange(
+  change: NodeSyntax,
+  fromData: readonly History[],
+  isApplied: boolean,
+  amendments: Map<DeclarationSyntax, History>,
+): void {
+  const [first] = fromData;
+  if (first === undefined || (isApplied && !isDrop(change))) return;
+  const nodeChange = { syntax: change, mustMatch: !isApplied };
+  for (const history of fromData) {
+    history.nodeChanges.push(nodeChange);
+    amendments.set(history.written[0], history);
+  }
+  if (isApplied) return;
+  amendments.set(change, {
+    written: [first.written[0], change],
+    result: isDrop(change) ? undefined : change,
+    nodeChanges: [],
+  });
 }
 
 /**
@@ -79,12 +127,17 @@ export function amended(declaration: DeclarationSyntax, amendments: Amendments):
   return amendments.get(declaration)?.result ?? declaration;
 }
 
-function hasChanges({ declarations }: FileSyntax): boolean {
-  return declarations.some(({ modifier }) => modifier !== undefined);
+/** The changes to single nodes of `node … from`, given the declaration with its amendments applied. */
+export function nodeChangesOf(declaration: NodeSyntax, amendments: Amendments): readonly NodeChange[] {
+  return historiesByResult(amendments).get(declaration)?.nodeChanges ?? [];
 }
 
-function isDrop({ modifier }: DeclarationSyntax): boolean {
-  return modifier?.text === "drop";
+const historiesByResult = memoize(
+  (amendments: Amendments) => new Map(Array.from(amendments.values(), (each) => [each.result, each])),
+);
+
+function hasChanges({ declarations }: FileSyntax): boolean {
+  return declarations.some(({ modifier }) => modifier !== undefined);
 }
 
 /** The current declaration, or the `drop` that removed it. */
@@ -106,11 +159,12 @@ function namesOf(declaration: DeclarationSyntax): readonly string[] {
   return expansion !== undefined && "names" in expansion ? expansion.names : [name];
 }
 
-/** The declarations that a change applies to. Empty if an error was reported. */
+/** The declarations that a change applies to as a whole. Empty if an error was reported, or if it only concerns `fromData`. */
 function findTargets(
   change: DeclarationSyntax,
   index: Index,
   included: ReadonlySet<Source>,
+  fromData: readonly History[],
   report: Report,
 ): readonly History[] {
   if (change.kind === "node" && change.pattern !== undefined && change.hasError !== true) {
@@ -125,7 +179,9 @@ function findTargets(
   const names = new Set(
     namesOf(change).flatMap((name) => (isGlob(name) ? [...byName.keys()].filter(compileGlob(name)) : name)),
   );
-  const named = [...new Set([...names].flatMap((name) => [...(byName.get(name) ?? [])]))];
+  const matching = [...new Set([...names].flatMap((name) => [...(byName.get(name) ?? [])]))];
+  const named = change.kind === "node" ? changedAsWhole(change, matching, fromData) : matching;
+  if (named.length === 0 && fromData.length > 0 && !isDrop(change)) return [];
   const isInherited = ({ result }: History): boolean => result !== undefined && included.has(result.span.source);
   const inherited = named.filter(isInherited);
   // Only their selectors distinguish several unnamed `agents` declarations.
@@ -139,7 +195,7 @@ function findTargets(
 
   const problem =
     malformed(change, selected.length > 0) ??
-    (targets.length > 0
+    (targets.length > 0 || fromData.length > 0
       ? mismatch(change, targets.map(latest), names)
       : notFound(
           change,
@@ -161,7 +217,7 @@ function malformed(change: DeclarationSyntax, isNamedBySelector: boolean): Words
     return { message: "an `include` can't be amended or dropped", help: "amend or drop the declarations in that file" };
   }
   if (!isDrop(change)) {
-    if (!namesOf(change).some(isGlob)) return undefined;
+    if (!namesOf(change).some(isGlob) || hasData(change)) return undefined;
     return {
       message: "`amend` doesn't accept wildcards",
       help: "write a name or, for nodes, a pattern such as `zk[1..3]`",
@@ -233,7 +289,7 @@ function mismatch(
     }
     if (change.kind !== "node" || namesOf(target).every((name) => names.has(name))) continue;
     // Without addresses, a partial pattern is probably meant to change some of the nodes, not to remove the others.
-    if (change.addresses.length > 0) continue;
+    if (change.addresses.length > 0 || hasData(change)) continue;
     const help = `list the remaining nodes with \`amend node PATTERN at ADDRESSES\`, or write \`drop ${titleOf(target)}\` and new declarations`;
     return { message: `\`${title}\` is only a part of \`${titleOf(target)}\``, label: "part of a declaration", help };
   }

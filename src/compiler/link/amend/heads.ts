@@ -19,6 +19,10 @@ export function headOf(declaration: DeclarationSyntax): Span {
   return { ...span, start, end: subjectOf(declaration)?.span.end ?? start + kind.length };
 }
 
+export function isDrop({ modifier }: DeclarationSyntax): boolean {
+  return modifier?.text === "drop";
+}
+
 export function declarationAround(span: Span, files: readonly FileSyntax[]): DeclarationSyntax | undefined {
   const file = files.find((each) => each.span.source === span.source);
   return lastBefore(span.start, file?.declarations ?? []);

@@ -27,7 +27,9 @@ export function mergeDeclarations(
   let merged: DeclarationSyntax = { ...original, ...written, span };
   if ("selector" in merged && "selector" in original)
     merged = { ...merged, selector: merged.selector ?? original.selector };
-  if ("addresses" in merged && "addresses" in original && merged.addresses.length === 0)
+  // Nodes that move to data take their addresses from there.
+  const movesToData = "data" in amendment && !("data" in original);
+  if ("addresses" in merged && "addresses" in original && merged.addresses.length === 0 && !movesToData)
     merged = { ...merged, addresses: original.addresses };
   // `amend framework batch` amends `framework marathon as batch`.
   if ("target" in merged && "target" in original && merged.name === undefined && original.name !== undefined) {

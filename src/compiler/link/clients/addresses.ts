@@ -30,11 +30,12 @@ export function readAddresses(
   const addresses = new Map<string, ClientAddress>();
   for (const term of syntax.addresses) {
     if (totals.count > maxClientAddresses) break;
-    const datum = resolver.datum(term, undefined);
+    const isLabel = term.kind === "word" && term.label !== undefined;
+    const datum = isLabel ? undefined : resolver.datum(term, undefined);
     const values = datum?.kind === "map" ? datum.entries.map(({ value }) => value) : undefined;
     let texts =
       expandAddresses(datum && values ? { kind: "list", items: values, span: datum.span } : datum, report) ?? [];
-    if (term.kind === "word" && selectsNodes(term, texts, context)) {
+    if (term.kind === "word" && (isLabel || selectsNodes(term, texts, context))) {
       const drafts = selectors.selectTerms([term]).nodes.map(({ draft }) => draft);
       for (const draft of drafts) totals.hosts.add(draft);
       texts = drafts.map(({ node }) => ({ text: node.address?.text ?? node.name, span: term.span }));

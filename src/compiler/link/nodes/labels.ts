@@ -84,7 +84,8 @@ function collectLabels({ drafts }: Nodes): readonly Label[] {
   const labels: Label[] = [];
   for (const { block, syntax } of firstOfEach(drafts.values(), ({ block }) => block))
     for (const { key, keySpan, value } of block.settings.values()) labels.push({ key, keySpan, value, block, syntax });
-  return labels;
+  // A node from data can have a copy of its declaration's block.
+  return firstOfEach(labels, ({ keySpan }) => keySpan);
 }
 
 function guessMeaning(key: string, { declared, daemons, domainsInUse }: Context): Guesses {
@@ -166,9 +167,10 @@ const addressKey =
   /^(?:(?:private|public|internal)[-_]?)?(?:ip(?:v[46])?(?:[-_]?addr(?:ess)?)?|addr|fqdn|hostname|host|dns)$|^ansible(?:_ssh)?_host$/i;
 
 /** Describes a label that looks like the address of a node without `at`. */
-function describeAddress(key: string, value: ValueSyntax, { addresses, pattern }: NodeSyntax): Words | undefined {
+function describeAddress(key: string, value: ValueSyntax, { addresses, data, pattern }: NodeSyntax): Words | undefined {
   const text = plainText(value) ?? "";
-  if (addresses.length > 0 || !(addressKey.test(key) || isIPv4(text) || isIPv6(text))) return undefined;
+  if (addresses.length > 0 || data !== undefined || !(addressKey.test(key) || isIPv4(text) || isIPv6(text)))
+    return undefined;
   const name = pattern?.text ?? "NAME";
   return {
     message: `\`${key}\` doesn't set the address of \`${name}\`, so mesosc uses the node's name instead`,
@@ -218,7 +220,7 @@ function describeForeignConvention(key: string): Words | undefined {
 /** Names for a server's ID in Ansible inventories and similar tools. */
 const serverId = /^(?:my|zk|zookeeper|server)[-_]?id$/i;
 /** Also includes names that can mean something else, such as `id` and `node_id`, but not `rack_id` or `broker_id`. */
-const possibleServerId = /^(?:(?:zk|zoo|zookeeper)[-_.]?)?(?:(?:my|s|server|node|peer)[-_.]?)?id$/i;
+export const possibleServerId = /^(?:(?:zk|zoo|zookeeper)[-_.]?)?(?:(?:my|s|server|node|peer)[-_.]?)?id$/i;
 
 function describeServerId(key: string, owner: Owner, { roles }: Declared): (Words & Partial<Misplaced>) | undefined {
   if (!possibleServerId.test(key)) return undefined;
@@ -233,7 +235,7 @@ function describeServerId(key: string, owner: Owner, { roles }: Declared): (Word
 }
 
 /** `z1: 3, z2: 1`, from the labels of all servers. A placeholder if the labels aren't distinct numbers. */
-function listLabeledIds(key: string, { members }: Pick<Ensemble, "members">): string {
+export function listLabeledIds(key: string, { members }: Pick<Ensemble, "members">): string {
   const labeled = members.flatMap(({ node }) => {
     const id = node.settings.get(key)?.text;
     return id === undefined ? [] : { name: node.name, id };
@@ -245,7 +247,7 @@ function listLabeledIds(key: string, { members }: Pick<Ensemble, "members">): st
 }
 
 /** True for `id = 3` on the first server of a selector. False for `id = "i-0abc"`, `id = 4711` and servers in `ids`. */
-function contradictsId(key: string, { nodes }: Owner, { servers }: Ensemble): boolean {
+export function contradictsId(key: string, { nodes }: Pick<Owner, "nodes">, { servers }: Ensemble): boolean {
   return servers.some(({ id, idKey, member }) => {
     if (member === undefined || idKey !== undefined || nodes?.has(member.node.name) !== true) return false;
     const written = Number(member.node.settings.get(key)?.text);

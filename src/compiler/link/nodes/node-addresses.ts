@@ -4,13 +4,13 @@
 // gets `matchedBy`, with which the check `myid-unstable` decides whether server IDs could shift. It is "position" for one of
 // several addresses in a list or a range, and "name" if it was selected for its node alone. Only the source of a JSON file has
 // `readBy`.
-import { partSpan, plainText, showDatum, type Datum } from "../../catalog/datum.ts";
+import { partSpan, plainText, showDatum, type Datum, type DatumKey } from "../../catalog/datum.ts";
 import { wrongType } from "../../catalog/codes.ts";
 import { rejectValue } from "../../catalog/types/text.ts";
 import type { Report } from "../../catalog/value-type.ts";
 import { maxNodes } from "../../../support/limits.ts";
 import { memoize } from "../../../support/memoize.ts";
-import { diagnose, replaceText, type Diagnostic, type Fix } from "../../diagnostics/code.ts";
+import { diagnose, replaceText, type Diagnostic, type Fix, type Severity } from "../../diagnostics/code.ts";
 import { existingFilesAt } from "../../diagnostics/spell.ts";
 import { formatList } from "../../diagnostics/wording.ts";
 import { excerpt } from "../../syntax/problem.ts";
@@ -139,7 +139,7 @@ function assignByName(
   const object = names.map((name) => values.get(name)).find((value) => value?.kind === "map");
   if (object?.kind === "map") {
     const field = object.entries.find(({ key }) => /ip|host|addr/i.test(key))?.key ?? "KEY";
-    const hint = `select the address of each node: add \`/\${node.name}/${field}\` to the keys after \`#\``;
+    const hint = `write \`from\` instead of \`at\` to read the labels too, or add \`/\${node.name}/${field}\` to the keys after \`#\``;
     const data = { key: "at", expected: "an IP address or host name", found: "a map" };
     report(diagnose(wrongType, object.span, object.span.source.readBy === undefined ? data : { ...data, hint }));
     return () => invalid;
@@ -169,16 +169,43 @@ function missingAddresses(
   });
 }
 
-/** Reports entries such as `zk4` next to `zk[1..3]`. Entries with other names may be hosts outside of the cluster. */
-export function reportUnusedAddresses(maps: AddressMaps, nodes: { has(name: string): boolean }, report: Report): void {
+/** The entries of a map, and the nodes that use it. */
+interface UsedMap {
+  readonly entries: readonly DatumKey[];
+  readonly names: readonly string[];
+}
+
+/**
+ * Reports entries such as `zk4` next to `zk[1..3]`. In a map of `addresses`, entries with other names may be hosts outside of the
+ * cluster. In `data`, they get a notice, because a pattern such as `a*` also ignores a new kind of host.
+ */
+export function reportUnusedEntries(
+  addresses: readonly UsedMap[],
+  data: readonly UsedMap[],
+  nodes: { has(name: string): boolean },
+  report: Report,
+): void {
   const stemOf = (name: string): string => name.replaceAll(/\d+/g, "0");
-  for (const [{ entries }, names] of maps) {
-    const stems = new Set(names.map(stemOf));
-    const unused = entries.filter(({ key }) => !nodes.has(key) && stems.has(stemOf(key)));
-    if (unused[0] === undefined) continue;
-    const message = `${formatList(unused.map(({ key }) => key))} ${unused.length === 1 ? "has an address, but is" : "have addresses, but are"} not declared`;
+  const reportEntries = (unused: readonly DatumKey[], severity: Severity): void => {
+    if (unused[0] === undefined) return;
+    const names = formatList(unused.map(({ key }) => excerpt(key)));
+    const message = `${names} ${unused.length === 1 ? "has an entry, but is" : "have entries, but are"} not declared`;
     const help = "to add a host to the cluster, extend the pattern of its `node` declaration";
-    report(diagnose(unusedDeclaration, unused[0].keySpan, { what: "address", message, label: "unused address", help }));
+    const words = { what: "address", message, label: "unused entry", help };
+    report(diagnose({ ...unusedDeclaration, severity }, unused[0].keySpan, words));
+  };
+  for (const map of [...addresses, ...data]) {
+    const stems = new Set(map.names.map(stemOf));
+    const unused = map.entries.filter(({ key }) => !nodes.has(key));
+    reportEntries(
+      unused.filter(({ key }) => stems.has(stemOf(key))),
+      "warning",
+    );
+    if (data.includes(map))
+      reportEntries(
+        unused.filter(({ key }) => !stems.has(stemOf(key))),
+        "information",
+      );
   }
 }
 

@@ -1,16 +1,19 @@
-// Resolves the patterns, globs and groups of a selector to distinct nodes, in the order of its terms.
+// Resolves the patterns, globs, labels and groups of a selector to distinct nodes, in the order of its terms.
 import { outOfRange } from "../../catalog/codes.ts";
 import { diagnose } from "../../diagnostics/code.ts";
 import { didYouMean } from "../../diagnostics/wording.ts";
 import { maxReferences } from "../../../support/limits.ts";
+import { excerpt } from "../../syntax/problem.ts";
 import type { GroupSyntax, SelectorSyntax, WordSyntax } from "../../syntax/syntax.ts";
-import { partOf, type Span } from "../../text/source.ts";
-import { emptySelector, patternMalformed, referenceCycle, unknownName } from "../codes.ts";
+import { partOf, spanText, type Span } from "../../text/source.ts";
+import { emptySelector, patternMalformed, referenceCycle, selectorAmbiguous, unknownName } from "../codes.ts";
 import { joinNames } from "../names/collapse-ranges.ts";
 import { type Findings, withoutQuotes } from "../names/findings.ts";
 import { compileGlob, isGlob } from "../names/glob.ts";
 import { nearestPattern } from "../names/nearest-pattern.ts";
 import { diagnosePattern, expandPattern } from "../names/patterns.ts";
+import type { Resolver } from "../values/resolve.ts";
+import { createLabelSelectors, type LabelSelectors } from "./label-selectors.ts";
 import type { NodeDraft, Nodes } from "./nodes.ts";
 
 export interface SelectedNode {
@@ -26,6 +29,8 @@ export interface Selection {
   readonly nodes: readonly SelectedNode[];
   /** False if an error was reported, in which case the intended nodes are unknown. */
   readonly isValid: boolean;
+  /** Whether a change to a JSON file can change the nodes, or their order. */
+  readonly dependsOnData?: boolean;
 }
 
 export interface Selectors {
@@ -51,6 +56,7 @@ const invalidSelection: Selection = { nodes: [], isValid: false };
 interface Context extends Pick<Findings, "report" | "note"> {
   readonly nodes: Nodes;
   readonly groups: ReadonlyMap<string, GroupSyntax>;
+  readonly labels: LabelSelectors;
   readonly selections: Map<SelectorSyntax | WordSyntax, Selection>;
   /** Each group is resolved once, on first use. */
   readonly resolvedGroups: Map<string, Selection>;
@@ -64,11 +70,13 @@ type GroupStack = readonly string[];
 export function createSelectors(
   nodes: Nodes,
   groups: ReadonlyMap<string, GroupSyntax>,
+  resolver: Resolver,
   { report, note }: Findings,
 ): Selectors {
   const context: Context = {
     nodes,
     groups,
+    labels: createLabelSelectors(nodes, { resolver, report }),
     report,
     note,
     selections: new Map(),
@@ -83,10 +91,17 @@ export function createSelectors(
   };
 }
 
+/** Whether a term also selects nodes that are added later. */
+export function isOpenEnded({ text, label }: WordSyntax): boolean {
+  return label !== undefined || isGlob(text);
+}
+
 function select(selector: SelectorSyntax, stack: GroupStack, context: Context): Selection {
   const included = selectTerms(selector.terms, stack, context);
   const excluded = selectTerms(selector.except, stack, context);
-  const selection = applyExcept(selector, included, excluded, context);
+  const remaining = applyExcept(selector, included, excluded, context);
+  const selection = { ...remaining, dependsOnData: included.dependsOnData === true || excluded.dependsOnData === true };
+  reportSecondCondition(selector.terms, context);
   context.selections.set(selector, selection);
   return selection;
 }
@@ -108,22 +123,45 @@ function applyExcept(
   return { nodes, isValid: false };
 }
 
+/** `role = agent, rack = a` is a union. If some node matches both terms, the user may have meant only such nodes. */
+function reportSecondCondition(terms: readonly WordSyntax[], { selections, report }: Context): void {
+  if (terms.length < 2 || terms.every(({ label }) => label === undefined)) return;
+  const firstTerms = new Map<NodeDraft, WordSyntax>();
+  for (const term of terms.filter(isOpenEnded)) {
+    for (const { draft } of selections.get(term)?.nodes ?? []) {
+      const first = firstTerms.get(draft) ?? term;
+      firstTerms.set(draft, first);
+      if (first.label?.key.text === term.label?.key.text) continue;
+      const message = `\`${excerpt(first.text)}, ${excerpt(term.text)}\` selects the nodes that match either term, not only those that match both`;
+      const help = `for the nodes that match both, put \`on ${excerpt(spanText(term.span))} { … }\` in the block, or leave out the others with \`except\``;
+      return report(diagnose(selectorAmbiguous, term.span, { message, label: "adds nodes", help }));
+    }
+  }
+}
+
 /** The union of the terms. Continues after an invalid term, so that all errors are reported. */
 function selectTerms(terms: readonly WordSyntax[], stack: GroupStack, context: Context): Selection {
   const selected = new Map<NodeDraft, SelectedNode>();
-  let isValid = true;
+  let [isValid, dependsOnData] = [true, false];
   for (const term of terms) {
     const selection = selectTerm(term, stack, context);
     context.selections.set(term, selection);
     isValid &&= selection.isValid;
+    dependsOnData ||=
+      selection.dependsOnData === true || selection.nodes.some(({ draft }) => draft.entry !== undefined);
     for (const node of selection.nodes) if (!selected.has(node.draft)) selected.set(node.draft, node);
   }
-  return { nodes: [...selected.values()], isValid };
+  return { nodes: [...selected.values()], isValid, dependsOnData };
 }
 
 function selectTerm(term: WordSyntax, stack: GroupStack, context: Context): Selection {
   // A syntax error was reported.
   if (term.hasError === true) return invalidSelection;
+  if (term.label !== undefined) {
+    const { drafts, isValid, dependsOnData } = context.labels.match(term.label);
+    recordReferences(term, drafts, context);
+    return { nodes: drafts.map((draft) => ({ draft, span: term.span })), isValid, dependsOnData };
+  }
   // Brackets are expanded first, because a glob can have them too.
   const expansion = expandPattern(term.text);
   if ("problem" in expansion) {
@@ -161,7 +199,7 @@ function selectNames(term: WordSyntax, names: readonly string[], stack: GroupSta
   const selected: SelectedNode[] = [];
   const namedDirectly: NodeDraft[] = [];
   const unknownNames: string[] = [];
-  let isValid = true;
+  let [isValid, dependsOnData] = [true, false];
   for (const name of names) {
     const draft = nodes.drafts.get(name);
     if (draft !== undefined) {
@@ -170,6 +208,7 @@ function selectNames(term: WordSyntax, names: readonly string[], stack: GroupSta
     } else if (groups.has(name)) {
       const group = selectGroup(name, term, stack, context);
       isValid &&= group.isValid;
+      dependsOnData ||= group.dependsOnData === true;
       for (const node of group.nodes) selected.push({ ...node, span: term.span });
     } else {
       isValid = false;
@@ -179,7 +218,7 @@ function selectNames(term: WordSyntax, names: readonly string[], stack: GroupSta
   }
   recordReferences(term, namedDirectly, context);
   if (unknownNames.length > 0) reportUnknownNames(term, unknownNames, context);
-  return { nodes: selected, isValid };
+  return { nodes: selected, isValid, dependsOnData };
 }
 
 function selectGroup(name: string, term: WordSyntax, stack: GroupStack, context: Context): Selection {
@@ -238,11 +277,11 @@ function suggestRemedy(
   return names.length > maxListLength ? {} : { advice: `the declared nodes are ${names}` };
 }
 
-function findSimilarName(name: string, { nodes: { drafts }, groups }: Context): string | undefined {
+function findSimilarName(name: string, { nodes: { drafts }, groups, labels }: Context): string | undefined {
   // Ansible's name for all hosts.
   if (name === "all") return "*";
   // A range without brackets, such as `m1..3` or `m1-m3`.
   const [, stem, first, last] = /^(\D+)(\d+)(?:\.\.|-)\1?(\d+)$/.exec(name.slice(0, 256)) ?? [];
   if (drafts.has(`${stem}${first}`) && drafts.has(`${stem}${last}`)) return `${stem}[${first}..${last}]`;
-  return nearestPattern(name, [...drafts.keys(), ...groups.keys()]);
+  return labels.termFor(name) ?? nearestPattern(name, [...drafts.keys(), ...groups.keys()]);
 }

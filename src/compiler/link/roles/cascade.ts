@@ -7,9 +7,8 @@ import { emptySelector, unknownSetting } from "../codes.ts";
 import { mergeBlocks } from "../amend/merge.ts";
 import { asMap } from "../values/block-forms.ts";
 import type { Level, LinkContext } from "../context.ts";
-import { isGlob } from "../names/glob.ts";
 import { viewOf, type NodeDraft } from "../nodes/nodes.ts";
-import type { Selection, Selectors } from "../nodes/selectors.ts";
+import { isOpenEnded, type Selection, type Selectors } from "../nodes/selectors.ts";
 import {
   optionAreas,
   readBlock,
@@ -110,7 +109,7 @@ function reportWholeRole({ settings }: Block, place: BlockPlace, report: Report)
   }
 }
 
-/** A glob or group may also match nodes outside the role, but a node that is named explicitly must be in the role. */
+/** A glob, label or group may also match nodes outside the role, but a node that is named explicitly must be in the role. */
 function reportOutside(
   term: WordSyntax,
   nodesOfRole: ReadonlySet<NodeDraft>,
@@ -119,7 +118,7 @@ function reportOutside(
 ): void {
   const { nodes, isValid } = selectors.selections.get(term) ?? { nodes: [], isValid: false };
   const outside = nodes.filter(({ draft }) => !nodesOfRole.has(draft));
-  const mayExceed = isGlob(term.text) || selectors.namesGroup(term);
+  const mayExceed = isOpenEnded(term) || selectors.namesGroup(term);
   if (!isValid || outside.length === 0 || (mayExceed && outside.length < nodes.length)) return;
   const names = outside.map(({ draft }) => draft.node.name);
   const message = `${formatList(names)} ${names.length === 1 ? "is" : "are"} not selected by the enclosing block`;

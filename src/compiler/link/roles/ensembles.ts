@@ -47,7 +47,7 @@ export function linkEnsemble(
   occupancy: Occupancy,
   originals: Originals,
 ) {
-  const { target, report, note, resolver, selectors } = context;
+  const { target, report, resolver, selectors } = context;
   // `draftRole` reads the block again, but duplicate diagnostics are dropped.
   const block = readBlock(syntax.block, rolePlace(target), context);
   const servers = block.settings.get("servers");
@@ -75,12 +75,13 @@ export function linkEnsemble(
   const role = draftRole(syntax, name, target, selection, occupancy, context);
   const idsEntry = block.settings.get("ids");
   const idsDatum = idsEntry && resolver.datum(idsEntry.value, undefined);
-  const ids = assignIds(name, selection.nodes, idsDatum, syntax.selector?.span ?? role.span, report, note);
 
   const members: Member[] = [];
   const list: EnsembleServer[] = [];
   const { span, instance } = role;
-  const own = { name, span, target, instance, syntax };
+  const hasIdsFromNames = selected.dependsOnData === true || observerSelection.dependsOnData === true;
+  const own = { name, span, target, instance, syntax, hasIdsFromNames };
+  const ids = assignIds(own, selection, idsDatum, context);
   const ensemble: Ensemble = { kind: "ensemble", external: false, members, servers: list, ...own };
   addMembers(ensemble, members, role, { ...context, instance }, (node) => ({
     id: ids.get(node)?.id,
@@ -179,17 +180,24 @@ function otherAddressesIn(setting: Setting | undefined, ports: string): Ensemble
 
 /** Resolves `observers = zk[4..5]`, or a list of such terms, to distinct nodes. */
 function selectObservers(entry: Entry | undefined, { resolver, report, selectors }: RoleContext): Selection {
-  const datum = entry && resolver.datum(entry.value, undefined);
-  if (datum === undefined) return { nodes: [], isValid: entry === undefined };
-  const items = datum.kind === "list" ? datum.items : [datum];
-  const terms = items.flatMap((item): readonly WordSyntax[] => {
+  if (entry === undefined) return emptySelection;
+  const { value } = entry;
+  const written = value.kind === "list" && value.hasError !== true ? value.items : [value];
+  const terms = written.flatMap((item) =>
+    item.kind === "word" ? item : termsIn(resolver.datum(item, undefined), report),
+  );
+  const selection = selectors.selectTerms(terms.filter((term) => term !== undefined));
+  return { ...selection, isValid: selection.isValid && !terms.includes(undefined) };
+}
+
+/** An item is undefined if an error was reported. */
+function termsIn(datum: Datum | undefined, report: Report): readonly (WordSyntax | undefined)[] {
+  return (datum?.kind === "list" ? datum.items : [datum]).map((item) => {
+    if (item === undefined) return undefined;
     const text = plainText(item);
-    if (text) return [{ kind: "word", text, span: item.span }];
-    rejectValue(item, { name: "observers" }, "nodes such as zk[4..5]", report);
-    return [];
+    if (text) return { kind: "word", text, span: item.span };
+    return rejectValue(item, { name: "observers" }, "nodes such as zk[4..5]", report);
   });
-  const { nodes, isValid } = selectors.selectTerms(terms);
-  return { nodes, isValid: isValid && terms.length === items.length };
 }
 
 /** An ensemble whose servers are managed elsewhere. */

@@ -1,17 +1,20 @@
-// Assigns ZooKeeper server IDs. The default is the 1-based position in the selector, and `ids` overrides it.
+// Assigns ZooKeeper server IDs. The default is the 1-based position in the selector or, if data decides which nodes are
+// servers, the number in the node's name. `ids` overrides it.
 import { rejectValue } from "../../catalog/types/text.ts";
 import { plainText, type Datum, type DatumEntry } from "../../catalog/datum.ts";
 import type { Report } from "../../catalog/value-type.ts";
 import { diagnose, type Diagnostic } from "../../diagnostics/code.ts";
-import { didYouMean } from "../../diagnostics/wording.ts";
+import { didYouMean, formatList } from "../../diagnostics/wording.ts";
 import type { Span } from "../../text/source.ts";
-import { myidRange, myidUnknown } from "../codes.ts";
+import { myidMissing, myidRange, myidUnknown } from "../codes.ts";
 import { type Findings, withoutQuotes } from "../names/findings.ts";
 import { nearestPattern } from "../names/nearest-pattern.ts";
 import type { NodeDraft } from "../nodes/nodes.ts";
-import type { Origin } from "../../model/cluster.ts";
+import type { Ensemble, Origin } from "../../model/cluster.ts";
+import { addItem } from "../../syntax/edits.ts";
+import type { EnsembleSyntax } from "../../syntax/syntax.ts";
 import { reportTwice } from "../values/blocks.ts";
-import type { SelectedNode } from "../nodes/selectors.ts";
+import type { SelectedNode, Selection } from "../nodes/selectors.ts";
 
 /** 0 is accepted here, and the check `myid-zero` warns about it. */
 const lowestId = 0;
@@ -25,19 +28,26 @@ export interface MemberId {
 }
 
 /**
- * Members that aren't listed in `ids` use their position, so each entry changes only one ID. The check `myid-duplicate`
+ * Members that aren't listed in `ids` use their default, so each entry changes only one ID. The check `myid-duplicate`
  * reports two members with the same ID. Members whose ID is invalid are omitted from the result.
  */
 export function assignIds(
-  ensemble: string,
-  members: readonly SelectedNode[],
+  {
+    name: ensemble,
+    syntax,
+    span: head,
+    hasIdsFromNames,
+  }: Pick<Ensemble, "name" | "syntax" | "span" | "hasIdsFromNames">,
+  { nodes: members, isValid }: Selection,
   ids: Datum | undefined,
-  selector: Span,
-  report: Report,
-  note: Findings["note"],
+  { report, note }: Pick<Findings, "report" | "note">,
 ): ReadonlyMap<NodeDraft, MemberId> {
-  const given = ids === undefined ? new Map<string, DatumEntry>() : readIds(ensemble, members, ids, report);
+  const selector = syntax.selector?.span ?? head;
+  // If the data has an error, the members are unknown.
+  const reportIds = isValid || hasIdsFromNames !== true ? report : () => undefined;
+  const given = ids === undefined ? new Map<string, DatumEntry>() : readIds(ensemble, members, ids, reportIds);
   const assigned = new Map<NodeDraft, MemberId>();
+  const unnumbered: string[] = [];
   for (const [index, { draft, span }] of members.entries()) {
     const { name, address } = draft.node;
     const [byName, byAddress] = [given.get(name), address && given.get(address.text)];
@@ -50,6 +60,14 @@ export function assignIds(
       if (id !== undefined) assigned.set(draft, { id, key, origin: { kind: "written", span: entry.value.span } });
       continue;
     }
+    if (hasIdsFromNames === true) {
+      const id = numberInName(name);
+      const from = [draft.node.entry ?? draft.node.span];
+      if (id >= 1 && id <= highestId)
+        assigned.set(draft, { id, origin: { kind: "derived", how: `the number in the name ${name}`, from } });
+      else unnumbered.push(name);
+      continue;
+    }
     const id = index + 1;
     if (id > highestId) {
       report(invalidId(name, String(id), span));
@@ -57,7 +75,39 @@ export function assignIds(
     }
     assigned.set(draft, { id, origin: { kind: "derived", how: `position ${id} in the selector`, from: [selector] } });
   }
+  if (unnumbered.length > 0) reportIds(diagnoseUnnumbered(unnumbered, members, assigned, syntax, selector));
   return assigned;
+}
+
+/** 3 for `zk3` and `zk03.example.com`. NaN if the name has no such number. */
+export function numberInName(name: string): number {
+  return Number(/(?<!\d)\d+$/.exec(name.split(".", 1)[0] ?? "")?.[0]);
+}
+
+/** The suggested IDs follow the highest one in use, because a gap may be a retired server's. */
+function diagnoseUnnumbered(
+  names: readonly string[],
+  members: readonly SelectedNode[],
+  assigned: ReadonlyMap<NodeDraft, MemberId>,
+  syntax: EnsembleSyntax,
+  selector: Span,
+): Diagnostic {
+  const written = syntax.block?.items.find((item) => item.kind === "setting" && item.key.text === "ids");
+  // Without `ids`, all servers are listed: zk0, zk1 and zk2 get 1, 2 and 3, as they would by position.
+  const listed = written === undefined ? members.map(({ draft }) => draft.node.name) : names;
+  const highest = written === undefined ? 0 : Math.max(0, ...Array.from(assigned.values(), ({ id }) => id));
+  const entries = listed
+    .slice(0, highestId)
+    .map((name, index) => `${name}: ${highest + index + 1}`)
+    .join(", ");
+  const setting = `ids = { ${entries} }`;
+  const words = {
+    message: `${formatList(names)} ${names.length === 1 ? "has" : "have"} no server ID, because a position in data doesn't identify a server`,
+    label: `no number from 1 to ${highestId} at the end of the name`,
+    help: `${written === undefined ? `set \`${setting}\`` : `add \`${entries}\` to \`ids\``}; if the servers are running, use the IDs in their myid files`,
+  };
+  const fix = written === undefined ? { title: `Add \`${setting}\``, edits: [addItem(syntax, setting)] } : undefined;
+  return diagnose(myidMissing, selector, words, { fix });
 }
 
 function readIds(

@@ -40,8 +40,8 @@ export interface CallContext {
   readonly jsonFiles: JsonFiles;
 }
 
-/** `span` covers the whole call. Returns undefined if an error was reported. */
-type LanguageFunction = (argument: Datum, span: Span, context: CallContext) => Datum | undefined;
+/** `span` covers the whole call, which is evaluated for `node`. Returns undefined if an error was reported. */
+type LanguageFunction = (argument: Datum, span: Span, context: CallContext, node?: string) => Datum | undefined;
 
 const functions = new Map<string, LanguageFunction>([
   ["secret", readSecret],
@@ -103,12 +103,12 @@ function readText(
   );
 }
 
-function readJson(argument: Datum, span: Span, context: CallContext): Datum | undefined {
+function readJson(argument: Datum, span: Span, context: CallContext, node?: string): Datum | undefined {
   const [, path, pointer = ""] = /^([^#]+)(?:#(.*))?$/s.exec(argument.kind === "string" ? argument.text : "") ?? [];
   if (path === undefined) return rejectValue(argument, { name: "json" }, '"PATH" or "PATH#/KEY"', context.report);
   const from = argument.span.source;
   const read = (): string | undefined => readText(path, from, span, context, "use a JSON file in UTF-8 or UTF-16");
-  const datum = context.jsonFiles({ path, pointer, argument, call: span, read });
+  const datum = context.jsonFiles.read({ path, pointer, argument, call: span, node, read });
   return datum && withName(datum, pointer.slice(pointer.lastIndexOf("/") + 1));
 }
 

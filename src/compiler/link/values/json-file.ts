@@ -12,10 +12,9 @@ import { maxJsonDepth, maxValueSize } from "../../../support/limits.ts";
 import { memoize } from "../../../support/memoize.ts";
 import { hasPassword, isRelatedToPasswords } from "../../../support/plain-passwords.ts";
 import { tryTo } from "../../../support/try-to.ts";
-import { partSpan, plainText, type Datum, type DatumEntry } from "../../catalog/datum.ts";
+import { partSpan, plainText, type Datum, type DatumEntry, type DatumKey } from "../../catalog/datum.ts";
 import { allOf, type Report } from "../../catalog/value-type.ts";
-import { diagnose, replaceText, reword, type Diagnostic, type Fix, type Words } from "../../diagnostics/code.ts";
-import { describe } from "../../diagnostics/describe.ts";
+import { diagnose, replaceText, type Diagnostic, type Words } from "../../diagnostics/code.ts";
 import { nearest } from "../../diagnostics/nearest.ts";
 import { didYouMean, formatList } from "../../diagnostics/wording.ts";
 import { excerpt } from "../../syntax/problem.ts";
@@ -30,12 +29,28 @@ interface JsonRequest {
   readonly pointer: string;
   readonly argument: Datum;
   readonly call: Span;
+  /** The name of the node for which the call is evaluated. */
+  readonly node: string | undefined;
   /** Reads the file, or reports why it can't. */
   readonly read: () => string | undefined;
 }
 
-/** Returns undefined if an error was reported. */
-export type JsonFiles = (request: JsonRequest) => Datum | undefined;
+export interface JsonFiles {
+  /** Returns undefined if an error was reported. */
+  read(request: JsonRequest): Datum | undefined;
+  lookups(): readonly NodeLookup[];
+}
+
+/** An object in which a call such as `json("hosts.json#/${node.name}/ip")` has found the entries of nodes. */
+export interface NodeLookup {
+  readonly source: Source;
+  /** All keys of the object. */
+  readonly entries: readonly DatumKey[];
+  readonly names: string[];
+}
+
+/** By object: the lookup of each call, and the nodes whose missing entry has been reported. */
+type Lookups = Map<JsonNode, { readonly bySource: Map<Source, NodeLookup>; readonly missing: Set<string> }>;
 
 interface JsonFile {
   readonly root: JsonNode;
@@ -52,7 +67,8 @@ export function createJsonFiles(host: CompilerHost, report: Report): JsonFiles {
   const files = new Map<string, JsonFile | undefined>();
   const sourcesOf = memoize((_call: Span) => new Map<string, Source>());
   const valuesOf = memoize((_source: Source) => new Map<string, Datum | undefined>());
-  return (request) => {
+  const lookups: Lookups = new Map();
+  const read = (request: JsonRequest): Datum | undefined => {
     const { path, pointer, argument, call } = request;
     const names = host.nameFile?.(path, argument.span.source) ?? { uri: path, name: path };
     if (!files.has(names.uri)) files.set(names.uri, parseFile(request, names, report));
@@ -62,9 +78,10 @@ export function createJsonFiles(host: CompilerHost, report: Report): JsonFiles {
     sourcesOf(call).set(names.uri, source);
     originals.set(source, file.text);
     const values = valuesOf(source);
-    if (!values.has(pointer)) values.set(pointer, select(file, source, request, report));
+    if (!values.has(pointer)) values.set(pointer, select(file, source, request, lookups, report));
     return values.get(pointer);
   };
+  return { read, lookups: () => [...lookups.values()].flatMap(({ bySource }) => [...bySource.values()]) };
 }
 
 const adviceOnSize = "extract the values that the cluster needs, for example with jq";
@@ -146,10 +163,17 @@ function isSensitive(node: JsonNode): boolean {
 }
 
 /** Follows the keys of the pointer, and converts the value that they lead to. */
-function select(file: JsonFile, source: Source, request: JsonRequest, report: Report): Datum | undefined {
+function select(
+  file: JsonFile,
+  source: Source,
+  request: JsonRequest,
+  lookups: Lookups,
+  report: Report,
+): Datum | undefined {
   const spanOf = ({ start, end }: Pick<JsonNode, "start" | "end">): Span => ({ source, start, end });
   const headOf = (node: JsonNode): Span =>
     spanOf(node.kind === "scalar" ? node : { start: node.start, end: node.start + 1 });
+  const keyOf = (entry: JsonEntry): DatumKey => ({ key: entry.key, keySpan: spanOf(entry) });
   const reject = (span: Span, words: Words): undefined => report(diagnose(jsonInvalid, span, words));
 
   /** `next` is the key that follows, which can name the wrapper's `value` itself. */
@@ -182,10 +206,10 @@ function select(file: JsonFile, source: Source, request: JsonRequest, report: Re
       return items && { kind: "list", items, span };
     }
     if (node.kind === "map") {
-      const entries = allOf(
-        [...entriesOf(node).values()].filter(hasValue).map((same) => convertEntry(same, node === file.root)),
-      );
-      return entries && { kind: "map", entries, span };
+      const fields = [...entriesOf(node).values()];
+      const entries = allOf(fields.filter(hasValue).map((same) => convertEntry(same, node === file.root)));
+      if (entries === undefined || entries.length === fields.length) return entries && { kind: "map", entries, span };
+      return { kind: "map", entries, span, nulls: fields.flatMap((same) => (hasValue(same) ? [] : same.map(keyOf))) };
     }
     if (typeof node.value === "string") return { kind: "string", text: node.value, span };
     if (node.value !== null) return { kind: "word", text: file.text.slice(node.start, node.end), span };
@@ -200,11 +224,27 @@ function select(file: JsonFile, source: Source, request: JsonRequest, report: Re
     return entry && value && { key: entry.key, keySpan: spanOf(entry), value };
   }
 
+  /** Each label of a node can have a call of its own, but a missing node is reported only for the first. */
+  function lookUpNode(name: string, object: Extract<JsonNode, { kind: "map" }>): "found" | "missing" {
+    const known = lookups.get(object) ?? { bySource: new Map<Source, NodeLookup>(), missing: new Set<string>() };
+    lookups.set(object, known);
+    if (!entriesOf(object).has(name)) {
+      if (!known.missing.has(name)) report(missingNode(name, object, headOf(object), request));
+      known.missing.add(name);
+      return "missing";
+    }
+    const lookup = known.bySource.get(source) ?? { source, entries: object.entries.map(keyOf), names: [] };
+    known.bySource.set(source, lookup);
+    lookup.names.push(name);
+    return "found";
+  }
+
   const keys = request.pointer.split("/").filter((key) => key !== "");
   let node = unwrap(file.root, keys[0]);
   for (const [index, written] of keys.entries()) {
     if (node === undefined) return undefined;
     const key = unescapeKey(written);
+    if (key === request.node && node.kind === "map" && lookUpNode(key, node) === "missing") return undefined;
     const same = entriesOf(node).get(key);
     if (same === undefined) return report(missingKey(key, node, headOf(node), request));
     const entry = only(same);
@@ -256,6 +296,15 @@ const maxComparedKeys = 200;
 
 const formatKeys = memoize((node: JsonNode): string => formatList([...entriesOf(node).keys()].map(excerpt)));
 
+function missingNode(name: string, object: JsonNode, place: Span, { path, argument }: JsonRequest): Diagnostic {
+  const words = {
+    message: `\`${path}\` has no key \`${name}\``,
+    label: `no entry for ${name}`,
+    help: `add the entry, or remove ${name} from its \`node\` declaration; available keys: ${formatKeys(object) || "none"}`,
+  };
+  return diagnose(jsonInvalid, argument.span, words, { related: [{ span: place, message: "searched here" }] });
+}
+
 function missingKey(key: string, node: JsonNode, place: Span, { path, argument }: JsonRequest): Diagnostic {
   const start = (plainText(argument) ?? "").lastIndexOf(key);
   const span = partSpan(argument, start, start + key.length);
@@ -275,38 +324,8 @@ function missingKey(key: string, node: JsonNode, place: Span, { path, argument }
   return diagnose(jsonInvalid, span, { message, label: didYouMean(instead, "unknown key"), help }, { related, fix });
 }
 
-/**
- * Adapts a diagnostic about a value from a JSON file. Such a file is generated and has no comments, so no fix changes
- * it, and a diagnostic that can be allowed moves to the call.
- */
-export function withJsonLocation(diagnostic: Diagnostic): Diagnostic {
-  const { code, span, related } = diagnostic;
-  const { readBy } = span.source;
-  if (readBy === undefined && !changesJson(diagnostic.fix)) return diagnostic;
-  const [fix, otherFix] = [diagnostic.fix, diagnostic.otherFix].map((each) => (changesJson(each) ? undefined : each));
-  const own = { ...withoutSecret(diagnostic), fix, otherFix };
-  if (readBy === undefined) return own;
-  return code.allowable === false
-    ? { ...own, related: [...related, { span: readBy, message: "read here" }] }
-    : { ...own, span: readBy, related: [{ span, message: "the value is here" }, ...related] };
-}
-
-/** Removes a masked value from a diagnostic about it. Messages quote a value in backticks, and may shorten it. */
-function withoutSecret(diagnostic: Diagnostic): Diagnostic {
-  const { source, start, end } = diagnostic.span;
-  const written = originals.get(source)?.slice(start, end);
-  if (written === undefined || written === spanText(diagnostic.span)) return diagnostic;
-  const characters = (text: string): string => text.replaceAll(/\u2026.*|[^a-z\d]/gi, "").toLowerCase();
-  const secret = characters(written);
-  const hide = (quoted: string): string => {
-    const own = characters(quoted);
-    return own !== "" && (secret.includes(own) || (secret !== "" && own.includes(secret))) ? "a secret" : quoted;
-  };
-  const { message, label, help } = describe(diagnostic);
-  const [hidden = "", ...others] = [message, label, help].map((text) => text?.replaceAll(/`[^`]*`/g, hide));
-  return reword(diagnostic, { message: hidden, label: others[0], help: others[1] });
-}
-
-function changesJson(fix: Fix | undefined): boolean {
-  return fix?.edits.some(({ span }) => span.source.readBy !== undefined) === true;
+/** The original text of a value that diagnostics show masked. Undefined for any other span. */
+export function maskedText(span: Span): string | undefined {
+  const written = originals.get(span.source)?.slice(span.start, span.end);
+  return written === spanText(span) ? undefined : written;
 }

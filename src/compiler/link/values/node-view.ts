@@ -1,5 +1,5 @@
 // Resolves `${node.…}` interpolations.
-import { diagnose, type Diagnostic } from "../../diagnostics/code.ts";
+import { diagnose, reword, type Diagnostic } from "../../diagnostics/code.ts";
 import { nearest } from "../../diagnostics/nearest.ts";
 import type { InterpolationSyntax } from "../../syntax/syntax.ts";
 import { partOf, type Span } from "../../text/source.ts";
@@ -17,6 +17,10 @@ export interface NodeView {
   readonly span?: Span;
   /** The location of the key in the node's block. */
   readonly keySpan?: (key: string) => Span | undefined;
+  /** The location of a label's value. */
+  readonly valueSpan?: (key: string) => Span | undefined;
+  /** For a node from data: the key of its entry, and the fields that any entry has. */
+  readonly entry?: { readonly keySpan: Span; readonly allFields: ReadonlySet<string> } | undefined;
 }
 
 /** Marks a setting whose value was rejected, so that references to it report no further errors. */
@@ -55,7 +59,17 @@ function builtInKeyFor(key: string): string | undefined {
 
 function missingKey(span: Span, key: string, node: NodeView): Diagnostic {
   const data = { what: "setting", of: `node ${node.name}`, names: [key] };
-  const addLabel = `add \`{ ${key} = … }\` to the declaration of ${node.name}`;
+  const { entry } = node;
+  if (entry?.allFields.has(key) === true) {
+    const advice = `add the field, or set a default in the block of the \`node\` declaration: \`{ ${key} = … }\``;
+    const words = { ...data, what: "label", nearest: undefined, advice };
+    const missing = diagnose(unknownName, entry.keySpan, words, { related: [{ span, message: "used here" }] });
+    return reword(missing, { label: `lacks \`${key}\`` });
+  }
+  const addLabel =
+    entry === undefined
+      ? `add \`{ ${key} = … }\` to the declaration of ${node.name}`
+      : `add the field \`${key}\` to the entries in ${entry.keySpan.source.name}`;
   const builtIn = builtInKeyFor(key);
   if (builtIn !== undefined && node.lookUp(builtIn) !== undefined) {
     const advice = `write \`\${node.${builtIn}}\`; for a different value, ${addLabel}`;

@@ -24,7 +24,7 @@ import type { MapResolver } from "./block-forms.ts";
 import { reportTwice } from "./blocks.ts";
 import { functionNamed, type CallContext, type MissingSecret, type SecretUse } from "./functions.ts";
 import type { CompilerHost } from "./compiler-host.ts";
-import { createJsonFiles } from "./json-file.ts";
+import { createJsonFiles, type NodeLookup } from "./json-file.ts";
 import { interpolateNode, type NodeView } from "./node-view.ts";
 import { namedPassword, notedPasswords, withName } from "./passwords.ts";
 import { createSizeLimiter } from "./size-limit.ts";
@@ -41,6 +41,8 @@ export interface Resolver extends MapResolver {
   missingSecrets(): readonly MissingSecret[];
   /** All secrets in those values. */
   secretUses(): readonly SecretUse[];
+  /** The objects in JSON files in which those values have looked up nodes by name. */
+  nodeLookups(): readonly NodeLookup[];
 }
 
 type ResolvedLets = Map<string, Datum | undefined>;
@@ -91,6 +93,7 @@ export function createResolver(
     definition: (value) => followVariables(value, context),
     missingSecrets: () => [...context.missingSecrets.values()],
     secretUses: () => [...context.secretUses.values()],
+    nodeLookups: context.jsonFiles.lookups,
   };
 }
 
@@ -121,7 +124,9 @@ function resolve(value: ValueSyntax, scope: Scope, context: Context): Datum | un
   }
 }
 
-function resolveString({ parts, span }: StringSyntax, scope: Scope, context: Context): Datum | undefined {
+function resolveString(string: StringSyntax, scope: Scope, context: Context): Datum | undefined {
+  const { parts } = string;
+  const span = labelInJson(string, scope) ?? string.span;
   const list =
     parts.length === 1 && parts[0]?.kind === "interpolation"
       ? interpolateList(parts[0], span, scope, context)
@@ -137,6 +142,14 @@ function resolveString({ parts, span }: StringSyntax, scope: Scope, context: Con
   const text = joinTexts(texts);
   const datum: Datum = typeof text === "string" ? { kind: "string", text, span } : { kind: "secret", text, span };
   return context.limitSize(passwords.length === 0 ? datum : { ...datum, passwords: [...new Set(passwords)] });
+}
+
+/** For `"${node.cpus}"` or `"${node.mem}GB"`, an invalid value is a mistake in the JSON file that has the label, if one does. */
+function labelInJson({ parts: [label, unit, other] }: StringSyntax, { node }: Scope): Span | undefined {
+  if (label?.kind !== "interpolation" || !label.path.startsWith("node.") || other !== undefined) return undefined;
+  if (unit !== undefined && (unit.kind !== "text" || !/^[A-Za-z%]+$/.test(unit.text))) return undefined;
+  const span = node?.valueSpan?.(label.path.slice("node.".length));
+  return span?.source.readBy === undefined ? undefined : span;
 }
 
 /** A string with only an interpolation of a label that is a list, such as `"${node.ports}"`, is that list. */
@@ -231,7 +244,7 @@ function resolveCall(call: CallSyntax, scope: Scope, context: Context): Datum | 
   if (read === undefined || call.argument === undefined) return undefined;
   const argument = resolve(call.argument, scope, context);
   if (argument === undefined) return undefined;
-  const content = read(argument, call.span, context);
+  const content = read(argument, call.span, context, scope.node?.name);
   return content === undefined ? undefined : context.limitSize(content);
 }
 

@@ -5,7 +5,7 @@ import { spanText, type Span } from "../../text/source.ts";
 import { withoutDigitGroups } from "../amounts.ts";
 import * as problems from "../problem.ts";
 import { replace, type Reader } from "../reader.ts";
-import type { Syntax, ValueSyntax } from "../syntax.ts";
+import { selectorSetting, type Syntax, type ValueSyntax } from "../syntax.ts";
 import type { Parts } from "../tree.ts";
 import { getModifier } from "./declarations.ts";
 
@@ -73,9 +73,6 @@ function replaceEquals(span: Span): Fix {
   return { title: "Write `:`", edits: [{ span, text: ":" }], safe: false };
 }
 
-/** Settings whose value is a selector, which needs no brackets. */
-const selectorSettings: readonly string[] = ["observers"];
-
 /** Replaces several comma-separated values with one list. */
 function combineValues(reader: Reader, parts: Parts): void {
   const items = parts.items as ValueSyntax[];
@@ -83,7 +80,8 @@ function combineValues(reader: Reader, parts: Parts): void {
   const key = getKey(parts);
   const name = key === undefined ? "" : spanText(key.span);
   const span = { ...reader.since(parts.first), start: parts.value.span.start };
-  if (selectorSettings.includes(name)) {
+  // A selector needs no brackets.
+  if (name === selectorSetting) {
     parts.value = { kind: "list", items, span };
   } else {
     reportCommas(reader, name, span, items.length);

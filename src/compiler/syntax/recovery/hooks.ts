@@ -31,6 +31,7 @@ import {
   reportSpacesInName,
   reportWordAfterClient,
 } from "./declarations.ts";
+import { reportMissingLabelValue, startsLabelValue } from "./labels.ts";
 import { expectBracketedList, expectHeaderList } from "./lists.ts";
 
 type Recovery = Partial<Record<RuleName, Omit<RuleHooks<Parts>, "build">>>;
@@ -76,8 +77,8 @@ function recoverDeclarations(reader: Reader): Recovery {
           after: ({ items }) => (reader.nodeNames = items as WordSyntax[]),
         },
         addresses: {
-          missing({ NAME }) {
-            if (reader.isWordInHeader()) reader.missingToken("at", NAME, true);
+          missing({ NAME, data }) {
+            if (data === undefined && reader.isWordInHeader()) reader.missingToken("at", NAME, true);
           },
           after: endHeader,
         },
@@ -122,21 +123,41 @@ function recoverDeclarations(reader: Reader): Recovery {
 function recoverClauses(reader: Reader): Recovery {
   const term: PartHooks<Parts> = { accept: [t.Name, t.Text], read: (token) => readSelectorTerm(reader, token) };
   return {
+    data: {
+      parts: {
+        address: {
+          when: () => !reader.startsDeclaration(),
+          missing: ({ first }) => reader.missing('`json("PATH")`', first),
+        },
+      },
+    },
     addresses: {
       parts: { at: { accept: [t.At, t.On, t.Separator], read: (token) => readAtKeyword(reader, token) } },
       list: expectHeaderList(reader, "addresses"),
     },
-    address: { parts: { NAME: { read: (token) => readAddress(reader, token) }, argument: expectOneArgument(reader) } },
+    address: {
+      parts: {
+        NAME: { read: (token) => readAddress(reader, token) },
+        argument: expectOneArgument(reader),
+        equality: { when: () => reader.isNext(t.Name, 0) },
+      },
+    },
     instance: {
       parts: {
         NAME: { ...expectName(reader, "a name"), missing: (parts) => reportMissingInstanceName(reader, parts) },
       },
     },
-    selector: {
-      parts: { NAME: term },
-      list: expectHeaderList(reader, "nodes", ({ parent }) => parent?.on ?? parent?.["="]),
+    selector: { list: expectHeaderList(reader, "nodes", ({ parent }) => parent?.on ?? parent?.["="]) },
+    exclusion: { list: expectHeaderList(reader, "nodes") },
+    term: { parts: { NAME: term } },
+    equality: {
+      parts: {
+        labelValue: {
+          when: () => startsLabelValue(reader),
+          missing: ({ first }) => reportMissingLabelValue(reader, first),
+        },
+      },
     },
-    exclusion: { parts: { NAME: term }, list: expectHeaderList(reader, "nodes") },
   };
 }
 
@@ -185,7 +206,13 @@ function recoverValues(reader: Reader): Recovery {
     while (reader.isNext(t.Any)) skipUnexpected(reader, reader.read(), "value");
   };
   return {
-    value: { parts: { WORD: { read: (token) => readWordValue(reader, token) }, argument: expectOneArgument(reader) } },
+    value: {
+      parts: {
+        WORD: { read: (token) => readWordValue(reader, token) },
+        argument: expectOneArgument(reader),
+        equality: { when: () => reader.startsLabelTerm(0) },
+      },
+    },
     argument: {
       parts: {
         value: { asList: { ...expectBracketedList(reader, "call"), end: reportMissingArgument } },

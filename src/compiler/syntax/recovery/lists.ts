@@ -14,6 +14,7 @@ import type { Reader } from "../reader.ts";
 import { skipUnexpected } from "../skip.ts";
 import type { Syntax } from "../syntax.ts";
 import type { Parts } from "../tree.ts";
+import { continuesWithLabel } from "./labels.ts";
 
 type BracketedList = "list" | "map" | "call";
 /** The lists without brackets: `node NAMES`, `on NODES` and `at ADDRESSES`. */
@@ -57,7 +58,8 @@ export function expectHeaderList(
 }
 
 function startsItem(reader: Reader, kind: HeaderList): boolean {
-  const isSettingOnNextLine = !reader.sameLine() && reader.isNext(t.Equals, 2);
+  const hasKeyOnNextLine = !reader.sameLine() && reader.isNext(t.Equals, 2);
+  const isSettingOnNextLine = hasKeyOnNextLine && (kind === "names" || !continuesWithLabel(reader));
   return !isSettingOnNextLine && (startsAddressValue(reader, kind) || reader.startsName());
 }
 
@@ -70,6 +72,7 @@ function continuesWithoutComma(reader: Reader, kind: HeaderList, parts: Parts): 
   const isAddressValue = startsAddressValue(reader, kind);
   // Only a word or string on the same line, before the block or the next declaration, can be a further item.
   if (!reader.isWordInHeader()) return false;
+  // In `on role = agent rack = a`, a comma would select more nodes, and not fewer, so none is suggested.
   return (isAddressValue || reader.isNext(t.Name)) && !reader.isNext(t.Equals, 2);
 }
 

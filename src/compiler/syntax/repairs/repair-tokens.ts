@@ -66,8 +66,9 @@ const repairs: readonly (readonly [Repair, ...TokenType[]])[] = [
   [repairVariableName, t.Word, t.LetReference],
   [repairExtraAs, t.As],
   [repairHeaderWord, t.Bare, t.String, t.At],
+  // Before `repairConnective`, which would read the `and` before a label as a comma.
+  [repairLabelSelector, t.Name, t.Junk],
   [repairConnective, t.Bare, t.Junk, t.Comma, t.Colon],
-  [repairLabelSelector, t.Bare],
   [repairAllNodes, t.Bare],
   [repairUnclosedSection, t.Word],
   [repairYamlList, t.Bare],

@@ -6,6 +6,7 @@ import type { Edit } from "../../diagnostics/code.ts";
 import { spanText, type Span } from "../../text/source.ts";
 import * as problems from "../problem.ts";
 import { expandLetterRange } from "../suggest-patterns.ts";
+import { selectorSetting } from "../syntax.ts";
 import {
   consume,
   consumeText,
@@ -85,56 +86,36 @@ function allowsExclusion(scan: Scan, clause: Token): boolean {
   return !isSetting && !isOf(clause, t.At);
 }
 
-const filterWords = new Set(["where", "with", "if"]);
-const labelComparison = /^(?:(?:where|with|if) +)?(?:node\.)?([\w.-]+) *(==?|!=|:) *("[^"\n]*"|[\w.-]+)/;
-/** Each search for a label reads the whole file, so the searches stop after this many errors. */
-const maxLabelSearches = 10;
+const filterWords = new Set(["where", "with", "if", "and", "&", "&&"]);
+const labelComparison = /^(?:(?:where|with|if|and|&&?) +)?(?:node\.)?([\w.-]+) *(==|!=|[=:]) *("[^"\n]*"|[\w.-]+)/;
 
-/** Reports a selection by label, either as a term (`on role=worker`) or as a filter (`on a* where rack == r1`). */
+/** Reports a label with a different operator (`on role == worker`), or as a filter (`on a* where rack = r1`). */
 export function repairLabelSelector(scan: Scan, token: Token): boolean {
   const previous = scan.output.at(-1);
   const isTerm = expectsNode(scan);
-  const isFilter = !isTerm && filterWords.has(token.image) && findClause(scan) !== undefined;
-  if ((!isTerm && !isFilter) || startsLine(token, previous)) return false;
+  const clause = isTerm || !filterWords.has(token.image) ? undefined : findClause(scan);
+  if ((!isTerm && clause === undefined) || startsLine(token, previous)) return false;
   const [written, key = "", operator, value = ""] = labelComparison.exec(peekText(scan, token)) ?? [];
-  // In `drop on a1 with = 1`, `with` is the key of a setting.
-  if (written === undefined || (isFilter && key === token.image)) return false;
-  const isNegated = operator === "!=";
-  const selector = translateLabel(scan, key, value, isNegated);
-  // Unless a node has such a label, `zk1:2181` is more likely a node with a port.
-  if (operator === ":" && selector === undefined) return false;
-
-  // The placeholder for a filter becomes another item of the list, so the parser needs a comma before it.
-  if (isFilter) insert(scan, t.Comma, ",", []);
-  const span = consumeText(scan, token, written);
-  // A selector can express neither an intersection nor a second `except`.
-  const isFixable = selector !== undefined && !isFilter && !(isNegated && isOf(previous, t.Except));
-  const fix = isFixable ? { title: "Select the nodes by name", edits: [{ span, text: selector }] } : undefined;
-  report(scan, span, problems.labelSelector(written, selector), fix);
-  return true;
-}
-
-/** A selector that names the nodes with a label, or all others. Undefined if no such node is found. */
-function translateLabel(scan: Scan, key: string, value: string, isNegated: boolean): string | undefined {
-  if (scan.diagnostics.length >= maxLabelSearches) return undefined;
-  const nodes = findLabeledNodes(scan.tokens, key, value);
-  if (nodes.length === 0) return undefined;
-  return `${isNegated ? "* except " : ""}${nodes.join(", ")}`;
-}
-
-/** The names or patterns of the `node` declarations that contain `key = value`. */
-function findLabeledNodes(tokens: readonly Token[], key: string, value: string): readonly string[] {
-  const stripQuotes = (text = ""): string => text.replaceAll('"', "");
-  const nodes: string[] = [];
-  let currentNode: string | undefined;
-  for (const [index, token] of tokens.entries()) {
-    const next = tokens[index + 1]?.image;
-    const startsDeclaration = isOf(token, t.Keyword) && next !== "=" && tokens[index - 1]?.image !== "=";
-    if (startsDeclaration) currentNode = isOf(token, t.Node) ? next : undefined;
-    const isLabel = token.image === key && next === "=" && stripQuotes(tokens[index + 2]?.image) === stripQuotes(value);
-    if (isLabel && currentNode !== undefined) nodes.push(currentNode);
+  if (written === undefined) return false;
+  const term = `${key} = ${value}`;
+  if (!isTerm) {
+    // In `drop on a1 with = 1`, `with` is the key of a setting.
+    if (key === token.image) return false;
+    // The placeholder becomes another item of the list, so the parser needs a comma before it.
+    insert(scan, t.Comma, ",", []);
+    report(scan, consumeText(scan, token, written), problems.labelFilter(written, term));
+    return true;
   }
-  return nodes;
+  // `zk1:2181` is more likely a node with a port.
+  if (operator === "=" || (operator === ":" && /^\d/.test(value))) return false;
+  const selector = operator === "!=" ? `* except ${term}` : term;
+  // `except` applies to the whole selector, so it can replace only a negation that is the only term.
+  const isAlone =
+    !isAny(previous, t.Except, t.Comma) && !/^ *(?:,|except\b)/.test(peekText(scan, token).slice(written.length));
+  const span = consumeText(scan, token, written);
+  if (operator === "!=" && !isAlone) report(scan, span, problems.labelOperator(written, `NODES except ${term}`));
+  else suggest(scan, span, problems.labelOperator(written, selector), selector, { safe: operator === "==" });
+  return true;
 }
 
 const quantifiers = new Set(["all", "every", "each"]);
@@ -206,7 +187,7 @@ export function repairBraceExpansion(scan: Scan, token: Token): boolean {
   if (written.length <= token.image.length) return false;
   const pattern = written.replaceAll(shellBraces, (_, inner: string) => `[${expandLetterRange(inner) ?? inner}]`);
   // In the value of an ordinary setting, square brackets aren't expanded either.
-  const isExpanded = peek(scan, -1)?.image !== "=" || isTopLevel(scan) || peek(scan, -2)?.image === "observers";
+  const isExpanded = peek(scan, -1)?.image !== "=" || isTopLevel(scan) || peek(scan, -2)?.image === selectorSetting;
   // A token's span follows from its length, so a pattern of a different length can't stand in for the written text.
   const word = isExpanded && pattern.length === written.length ? pattern : undefined;
   const span = consumeText(scan, token, written, word);
@@ -228,9 +209,12 @@ function expectsNode(scan: Scan): boolean {
   return isOf(previous, t.Except) && !isAny(output.at(-2), t.Separator, t.Drop);
 }
 
-/** Walks back through the list of names that ends at `output[lastIndex]`, and returns its `on`, `at`, `except` or `=`. */
+/** Walks back through the list of terms that ends at `output[lastIndex]`, and returns its `on`, `at`, `except` or `=`. */
 function findClause({ output }: Scan, lastIndex = output.length - 1): Token | undefined {
-  for (let index = lastIndex; index > output.length - maxLookahead && isOf(output[index], t.Name); index -= 2) {
+  for (let index = lastIndex; index > output.length - maxLookahead; index -= 2) {
+    const isLabelValue = output[index - 1]?.image === "=" && !introducesNames(output, index - 1);
+    if (isLabelValue) index -= 2;
+    if (!isOf(output[index], t.Name)) return undefined;
     if (output[index - 1]?.image !== ",") return introducesNames(output, index - 1) ? output[index - 1] : undefined;
   }
   return undefined;
@@ -238,6 +222,6 @@ function findClause({ output }: Scan, lastIndex = output.length - 1): Token | un
 
 function introducesNames(tokens: readonly Token[], index: number): boolean {
   const previous = tokens[index - 1];
-  if (tokens[index]?.image === "=") return isOf(tokens[index - 2], t.Group) || previous?.image === "observers";
+  if (tokens[index]?.image === "=") return isOf(tokens[index - 2], t.Group) || previous?.image === selectorSetting;
   return isAny(tokens[index], t.On, t.At, t.Except) && !isOf(previous, t.Separator);
 }

@@ -1,0 +1,103 @@
+// Matches `amend node` and `drop node` with the nodes that come from data. Each entry of the data counts as a declaration of its own.
+//
+// After `node * from json("hosts.json")`:
+//
+//     amend node * from json("staging.json")   changes the declaration, like any amendment
+//     drop node *                              drops the declaration
+//     amend node a3 { rack = b }               is kept as a `NodeChange`, until the data is read
+//     drop node a*                             likewise
+import { groupBy } from "../../../support/group-by.ts";
+import type { Report } from "../../catalog/value-type.ts";
+import { diagnose } from "../../diagnostics/code.ts";
+import { didYouMean, formatList } from "../../diagnostics/wording.ts";
+import type { DeclarationSyntax, NodeSyntax } from "../../syntax/syntax.ts";
+import type { Source } from "../../text/source.ts";
+import { amendInvalid } from "../codes.ts";
+import { compileGlob, isGlob } from "../names/glob.ts";
+import { nearestPattern } from "../names/nearest-pattern.ts";
+import { expandPattern } from "../names/patterns.ts";
+import { isDrop } from "./heads.ts";
+
+export interface NodeChange {
+  readonly syntax: NodeSyntax;
+  /** Whether it is an error if the data lacks one of its nodes. */
+  mustMatch: boolean;
+}
+
+/** The part of an amendment's history that is read here. */
+interface Declared {
+  readonly written: readonly [DeclarationSyntax, ...DeclarationSyntax[]];
+  readonly result: DeclarationSyntax | undefined;
+}
+
+export function hasData(
+  declaration: DeclarationSyntax | undefined,
+): declaration is NodeSyntax & Required<Pick<NodeSyntax, "data">> {
+  return declaration?.kind === "node" && declaration.data !== undefined;
+}
+
+/** The names or globs of a declaration's pattern. Empty if it is invalid. */
+export function expandNodePattern({ pattern }: NodeSyntax): readonly string[] {
+  const expansion = pattern === undefined || pattern.hasError === true ? undefined : expandPattern(pattern.text);
+  return expansion !== undefined && "names" in expansion ? expansion.names : [];
+}
+
+/** The declarations whose data may have the nodes of a change. No entry is edited by hand, so their own file can change them too. */
+export function findDataDeclarations<History extends Declared>(
+  change: NodeSyntax,
+  all: ReadonlySet<History>,
+  included: ReadonlySet<Source>,
+): readonly History[] {
+  if (hasData(change) || expandNodePattern(change).length === 0) return [];
+  return [...all].filter(({ written: [{ span }], result }) => {
+    return result !== undefined && (span.source === change.span.source || included.has(span.source));
+  });
+}
+
+/** Of the declarations whose pattern matches that of a change, those that it doesn't change node by node. */
+export function changedAsWhole<History extends Declared>(
+  change: NodeSyntax,
+  matching: readonly History[],
+  fromData: readonly History[],
+): readonly History[] {
+  const text = change.pattern?.text;
+  const isRepeated = ({ result }: History): boolean => hasData(result) && result.pattern?.text === text;
+  if (isDrop(change)) return matching.filter((each) => !fromData.includes(each) || isRepeated(each) || text === "*");
+  // In `amend node *`, the `*` names the declaration that has this pattern, and no others.
+  const named = matching.some(isRepeated) ? matching.filter(isRepeated) : matching;
+  return named.filter((each) => !fromData.includes(each));
+}
+
+/** Returns the changes of a node, in the order in which they apply. */
+export function indexChanges(changes: readonly NodeChange[]): (name: string) => readonly NodeChange[] {
+  const terms = changes.flatMap((change, order) =>
+    expandNodePattern(change.syntax).map((text) => ({ text, change, order })),
+  );
+  const byName = groupBy(terms, ({ text }) => text);
+  const globs = terms.filter(({ text }) => isGlob(text)).map((term) => ({ ...term, matches: compileGlob(term.text) }));
+  return (name) => {
+    if (terms.length === 0) return [];
+    const own = [...(byName.get(name) ?? []), ...globs.filter(({ matches }) => matches(name))];
+    return [...new Set(own.sort((left, right) => left.order - right.order).map(({ change }) => change))];
+  };
+}
+
+/** `matched` has the names that each change has found in the data. */
+export function reportUnmatchedChanges(
+  matched: ReadonlyMap<NodeChange, ReadonlySet<string>>,
+  nodes: ReadonlyMap<string, unknown>,
+  report: Report,
+): void {
+  for (const [{ syntax, mustMatch }, found] of matched) {
+    const missing = expandNodePattern(syntax).filter((name) => (isGlob(name) ? found.size === 0 : !found.has(name)));
+    if (!mustMatch || missing.length === 0 || syntax.pattern === undefined) continue;
+    const near = nearestPattern(syntax.pattern.text, nodes.keys());
+    const words = {
+      message: `neither an included file nor the data of a \`node\` declaration has ${formatList(missing.map((name) => `\`${name}\``))}`,
+      label: didYouMean(near, "no such node"),
+      help: `if the host is gone, remove it from this \`${syntax.modifier?.text}\``,
+      nearest: near,
+    };
+    report(diagnose(amendInvalid, syntax.pattern.span, words));
+  }
+}

@@ -1,0 +1,143 @@
+// Reads the entries of `node PATTERN from DATA`.
+//
+// `{ "m1": "10.0.0.1", "a1": { "ip": "10.0.1.1", "rack": "a" } }` has the entries a1 and m1, in this order. a1 has the fields `ip`,
+// which is its address, and `rack`.
+import { wrongType } from "../../catalog/codes.ts";
+import { plainText, showDatum, type Datum, type DatumEntry, type DatumKey } from "../../catalog/datum.ts";
+import type { Report } from "../../catalog/value-type.ts";
+import { diagnose, replaceText, type Words } from "../../diagnostics/code.ts";
+import { formatList } from "../../diagnostics/wording.ts";
+import type { Address } from "../../model/cluster.ts";
+import { excerpt } from "../../syntax/problem.ts";
+import type { AddressSyntax } from "../../syntax/syntax.ts";
+import { spanText, type Span } from "../../text/source.ts";
+import { addressUnmapped, emptySelector, jsonInvalid } from "../codes.ts";
+import { compareNames, joinNames } from "../names/collapse-ranges.ts";
+import { compileGlob, isGlob } from "../names/glob.ts";
+import { invalid } from "../values/node-view.ts";
+import type { Resolver } from "../values/resolve.ts";
+import { readAddress } from "./node-addresses.ts";
+
+type DataMap = Extract<Datum, { kind: "map" }>;
+
+export interface NodeData {
+  /** The entries that the pattern selects, sorted by name, so that the order of the keys has no effect. */
+  readonly entries: readonly DataEntry[];
+  /** The entries that it doesn't select. */
+  readonly others: readonly DatumKey[];
+}
+
+export interface DataEntry extends DatumKey {
+  /** Undefined for `null`. */
+  readonly value: Datum | undefined;
+}
+
+/** The fields that have a node's address. The first one that an entry has is used. */
+const addressFields: readonly string[] = ["address", "ip", "ansible_host"];
+
+/** `terms` are the names or globs of the pattern. Undefined if an error was reported. */
+export function readNodeData(
+  data: AddressSyntax,
+  pattern: Span,
+  terms: readonly string[],
+  { resolver, report }: { readonly resolver: Resolver; readonly report: Report },
+): NodeData | undefined {
+  const map = resolver.datum(data, undefined);
+  if (map === undefined) return undefined;
+  if (map.kind !== "map") return reportNoMap(map, data, report);
+  // A host whose entry is `null` still exists, but its address wasn't known.
+  const all: readonly DataEntry[] = [...map.entries, ...(map.nulls ?? []).map((key) => ({ ...key, value: undefined }))];
+  if (all.length === 0) {
+    const help = "the command that writes the file may have failed; run it again";
+    return report(diagnose(jsonInvalid, map.span, { message: "the map of nodes is empty", label: "no entries", help }));
+  }
+
+  const names = new Set(terms.filter((term) => !isGlob(term)));
+  const globs = terms.filter(isGlob).map(compileGlob);
+  const isSelected = ({ key }: DatumKey): boolean => names.has(key) || globs.some((matches) => matches(key));
+  const entries = all.filter(isSelected);
+  const others = entries.length === all.length ? [] : all.filter((entry) => !isSelected(entry));
+  for (const { key } of entries) names.delete(key);
+  if (entries.length === 0 || names.size > 0) return reportUnmatched(pattern, [...names], map, report);
+  return { entries: entries.sort(({ key: a }, { key: b }) => compareNames(a, b) || (a < b ? -1 : 1)), others };
+}
+
+function reportNoMap(datum: Datum, data: AddressSyntax, report: Report): undefined {
+  const problem = { key: "from", expected: "a map with an entry for each node", found: showDatum(datum) };
+  if (datum.kind === "list") {
+    const hint = "use the names of the nodes as keys, because a position in a list doesn't identify a host";
+    return report(diagnose(wrongType, datum.span, { ...problem, hint }));
+  }
+  const isPath = datum.span === data.span && data.kind !== "call";
+  const call = isPath
+    ? `json(${data.kind === "string" ? spanText(data.span) : `"${spanText(data.span)}"`})`
+    : undefined;
+  const hint = `write \`${excerpt(call ?? 'json("PATH#/KEY")')}\``;
+  return report(
+    diagnose(
+      wrongType,
+      datum.span,
+      { ...problem, hint },
+      { fix: call === undefined ? undefined : replaceText(data.span, call) },
+    ),
+  );
+}
+
+function reportUnmatched(pattern: Span, missing: readonly string[], map: DataMap, report: Report): undefined {
+  const related = [{ span: map.span, message: "the map is here" }];
+  const keys = `the entries are ${formatList(map.entries.map(({ key }) => excerpt(key)))}`;
+  if (missing.length === 0) {
+    const words = { message: `no entry matches \`${spanText(pattern)}\``, label: "no matching entry", help: keys };
+    return report(diagnose(emptySelector, pattern, words, { related }));
+  }
+  const words = {
+    message: `the map of nodes has no entry for ${joinNames(missing)}`,
+    label: `no entry for ${joinNames(missing)}`,
+    help: `add the entry, or write a wildcard such as \`*\` to take the nodes that exist; ${keys}`,
+  };
+  return report(diagnose(addressUnmapped, pattern, words, { related }));
+}
+
+/** The fields of an entry. Inventories often repeat the name, and an empty string stands for a label that isn't set. */
+export function fieldsOf({ value }: DataEntry): readonly DatumEntry[] {
+  if (value?.kind !== "map") return [];
+  return value.entries.filter((field) => field.key !== "name" && plainText(field.value) !== "");
+}
+
+/** An entry without an address is an error, because its name may not resolve. */
+export function addressOfEntry(entry: DataEntry, report: Report): Address | typeof invalid {
+  const value = entry.value?.kind === "map" ? findAddressField(entry.value) : entry.value;
+  const text = value && plainText(value);
+  if (value !== undefined && text !== undefined) return readAddress({ text, span: value.span }, report);
+  if (value === undefined) report(diagnose(addressUnmapped, entry.keySpan, describeMissingAddress(entry)));
+  else report(diagnose(wrongType, value.span, { key: entry.key, expected: "one address", found: showDatum(value) }));
+  return invalid;
+}
+
+/** Undefined if the first of the fields is `null`, since the next one may be an address in a different network. */
+function findAddressField({ entries, nulls = [] }: DataMap): Datum | undefined {
+  for (const name of addressFields) {
+    const field = entries.find(({ key }) => key === name);
+    if (field !== undefined || nulls.some(({ key }) => key === name)) return field?.value;
+  }
+  return undefined;
+}
+
+function describeMissingAddress({ key, value }: DataEntry): Words {
+  const message = `the entry \`${excerpt(key)}\` has no address`;
+  if (value?.kind !== "map" || value.nulls?.some((field) => addressFields.includes(field.key)) === true) {
+    const help = "the address may not have been known when the file was written; generate the file again";
+    return { message, label: "the address is `null`", help };
+  }
+  const label = `no field ${formatList(
+    addressFields.map((field) => `\`${field}\``),
+    "or",
+  )}`;
+  const fields = value.entries.map((field) => field.key);
+  const other = fields.find((field) => /^(?:private|internal)\w*(?:ip|addr)/i.test(field)) ?? "FIELD";
+  const hasHosts = value.entries.length > 0 && value.entries.every((field) => field.value.kind === "map");
+  const help = hasHosts
+    ? `if this is the map of the hosts, add \`/${excerpt(key)}\` to the keys after \`#\` in \`json("PATH#/KEY")\``
+    : `add one of these fields, or name another one after \`json(…)\`: \`at "\${node.${other}}"\``;
+  return { message, label, help };
+}
