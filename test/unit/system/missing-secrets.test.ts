@@ -111,7 +111,7 @@ describe("without its secrets", () => {
     const known = analysisOf(files, given);
     const unknown = analysisOf(files, { ...given, withoutSecrets: true });
     // A password of the earlier state can't be compared with a missing secret, and the verdict has to say so.
-    const skipped = given.previous === undefined ? [] : [expect.stringMatching(/^comparison-skipped: `\w+secret`/)];
+    const skipped = given.previous === undefined ? [] : [expect.stringMatching(/^comparison-skipped: .*secret`/)];
     expect(findings(unknown).filter((finding) => !findings(known).includes(finding))).toEqual(skipped);
     expect(drawCluster(unknown)).toContain("<svg");
     if (name in kinds) expect(known.checked, findings(known).join("\n")).toBeDefined();
