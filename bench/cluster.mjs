@@ -48,6 +48,62 @@ framework marathon on master[1..2]
 `;
 }
 
+/**
+ * One cluster in two forms: with a pattern for each rack, and with nodes from `terraform.json`, which it selects by label.
+ * `json` is what `terraform output -json` prints, with an address and three labels for each node.
+ */
+export function labeledClusterOf(nodes) {
+  const { masters, racks } = sizesOf(nodes);
+  const pools = [
+    // Each master has its own rack, so that the quorums survive the loss of one.
+    { prefix: "master", count: masters, network: "10.0.0", labels: { cpus: 4, rack: "${node.name}", role: "master" } },
+    ...racks.map((count, rack) => ({
+      prefix: `r${rack + 1}n`,
+      count,
+      network: networkOf(rack),
+      labels: { cpus: rack % 2 === 0 ? 8 : 16, rack: `r${rack + 1}`, role: "agent" },
+    })),
+  ];
+  const patterns = pools.map(({ prefix, count, network, labels: { cpus, rack, role } }) => {
+    return `node ${prefix}[1..${count}] at ${network}.[1..${count}] { cpus = ${cpus}  rack = "${rack}"  role = ${role} }`;
+  });
+  const hosts = pools.flatMap(({ prefix, count, network, labels }) =>
+    Array.from({ length: count }, (_, index) => [
+      `${prefix}${index + 1}`,
+      {
+        address: `${network}.${index + 1}`,
+        ...labels,
+        rack: labels.rack.replace("${node.name}", `${prefix}${index + 1}`),
+      },
+    ]),
+  );
+  // Terraform sorts keys as strings, so r1n10 precedes r1n2.
+  const value = Object.fromEntries(hosts.toSorted(([left], [right]) => (left < right ? -1 : 1)));
+  const type = ["map", ["object", { address: "string", cpus: "number", rack: "string", role: "string" }]];
+
+  const sourceOf = (declarations, [servers, agents, canary]) => `cluster bench {
+  os = debian12
+  firewall = none
+  versions { mesos = 1.11.0 }
+}
+
+${declarations.join("\n")}
+
+ensemble main on ${servers}
+masters on ${servers}
+
+agents on ${agents} {
+  resources { cpus = "\${node.cpus}"  mem = 30GB }
+  on ${canary} { gc_delay = 3d }
+}
+`;
+  return {
+    fromPattern: sourceOf(patterns, ["master*", "r*", "r1n*"]),
+    fromJson: sourceOf(['node * from json("terraform.json#/hosts")'], ["role = master", "role = agent", "rack = r1"]),
+    json: `${JSON.stringify({ hosts: { sensitive: false, type, value } }, undefined, 2)}\n`,
+  };
+}
+
 /** Adds a setting that restarts every agent to the result of `clusterOf`. */
 export function withNewSetting(source) {
   return source.replace("agents on r* {", "$&\n  gc_delay = 2d");

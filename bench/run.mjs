@@ -4,7 +4,14 @@ import { lstatSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, s
 import { cpus, tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { ansibleVersion, requireSameFiles, timePlaybook } from "./ansible.mjs";
-import { agentsWithFirewall, clientNetworks, clusterOf, rolesOf, withNewSetting } from "./cluster.mjs";
+import {
+  agentsWithFirewall,
+  clientNetworks,
+  clusterOf,
+  labeledClusterOf,
+  rolesOf,
+  withNewSetting,
+} from "./cluster.mjs";
 import { measureKeystrokes } from "./editor.mjs";
 import { alternate, median, medianRatio, peakMemory, printRatio, printRow, time, timeAndMemory } from "./measure.mjs";
 import { layouts, zooCfg } from "./plain-files.mjs";
@@ -18,6 +25,7 @@ const parts = {
   "zoo-cfg": measureZooCfg,
   hosts: measurePlainHosts,
   compile: measureCompile,
+  json: measureJsonNodes,
   size: measureOutputSize,
   editor: measureEditor,
   plan: measurePlan,
@@ -202,6 +210,25 @@ async function measureCompile() {
     name: "first compile",
     measure: () => firstCompile(current, input),
   });
+}
+
+async function measureJsonNodes() {
+  const { fromPattern, fromJson, json } = labeledClusterOf(10_000);
+  writeInput("terraform.json", json);
+  const inputs = { pattern: writeInput("pattern.mesos", fromPattern), json: writeInput("json.mesos", fromJson) };
+  async function row(name, rounds, measure) {
+    const times = await alternate(rounds, { pattern: () => measure(inputs.pattern), json: () => measure(inputs.json) });
+    printRow(`${name} of 10,000 nodes from JSON`, inMilliseconds(times.json));
+    printRatio(
+      "  the same nodes as patterns",
+      inMilliseconds(times.pattern),
+      medianRatio(times.json, times.pattern),
+      1.2,
+    );
+  }
+  await row("check", 9, (input) => mesosc(current, "check", input));
+  await row("first compile", 3, (input) => firstCompile(current, input));
+  removed(current.out);
 }
 
 function measureOutputSize() {
