@@ -151,7 +151,9 @@ export const valueInherited = declare({
   code: "value-inherited",
   severity: "warning",
   title: "value specific to the base cluster",
-  why: `Some values are rarely correct for two clusters. An inherited backup command copies staging's archives to production's destination. An inherited host name, address or alias sends staging's traffic to production. Inherited source addresses make the firewall admit production's nodes instead of staging's. Inherited client addresses admit production's applications to staging, and not staging's own.`,
+  why: `Some values are rarely correct for two clusters. An inherited backup command copies staging's archives to production's destination. An inherited host name, address or alias sends staging's traffic to production. Inherited source addresses make the firewall admit production's nodes instead of staging's. Inherited client addresses admit production's applications to staging, and not staging's own.
+
+It is an error to read a node's values from the JSON file that has the address of production's node, if the node is a different host in staging. The racks and sizes in that file are those of production's hosts.`,
   bad: {
     "cluster.mesos": `
 include "prod.mesos"

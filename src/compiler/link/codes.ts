@@ -48,8 +48,10 @@ function countAddresses(count: number): string {
 
 export const addressUnmapped = declareError({
   code: "address-unmapped",
-  title: "node that is missing from a map of addresses",
-  why: `If the value after \`at\` is a map, each node takes the entry with its name. A missing entry usually means that the host was destroyed or renamed. mesosc doesn't remove the node on its own, because that would stop its services and change the size of a quorum.`,
+  title: "node without an address in a map",
+  why: `If the value after \`at\` is a map, each node takes the entry with its name. A missing entry usually means that the host was destroyed or renamed. mesosc doesn't remove the node on its own, because that would stop its services and change the size of a quorum.
+
+After \`from\`, each entry needs an address too. Terraform writes \`null\` for an address that it doesn't know yet.`,
   bad: `
 let addresses = { m1: 10.0.0.1, m3: 10.0.0.3 }
 node m[1..3] at $addresses
@@ -204,7 +206,7 @@ masters on m[1..3] {
 export const emptySelector = declareError({
   code: "empty-selector",
   title: "selector that matches no nodes",
-  why: `A role without nodes does not run, and settings without nodes have no effect. The cluster would be missing a service or setting that the cluster file declares. Usually, a pattern is misspelled, or the nodes were renamed and the selector was not updated.`,
+  why: `A role without nodes does not run, and settings without nodes have no effect. The cluster would be missing a service or setting that the cluster file declares. Usually, a pattern is misspelled, or the nodes were renamed or relabeled and the selector was not updated.`,
   bad: `
 agents on a[1..2], agent*
                    ^^^^^^ no matching node`,
@@ -385,7 +387,7 @@ export const labelUnused = declare<Words>({
   code: "label-unused",
   severity: "warning",
   title: "unused node label",
-  why: `Any setting in a node's block that mesosc doesn't define is a label. A label has an effect only if a value refers to it, as in \`"\${node.disk}"\`, or if it names a failure domain: \`rack\`, \`zone\`, \`datacenter\`, \`region\` or \`domain\`.
+  why: `Any setting in a node's block that mesosc doesn't define is a label. A label has an effect only if a value or a selector refers to it, as in \`"\${node.disk}"\` or \`on disk = ssd\`, or if it names a failure domain: \`rack\`, \`zone\`, \`datacenter\`, \`region\` or \`domain\`.
 
 Options of a daemon belong in the block of its role. In a node's block they are ignored, so ZooKeeper would keep its data in the default directory, and \`observer = true\` would leave a server voting. With a different name for a failure domain, such as \`az\`, mesosc doesn't check whether a quorum survives the loss of that domain. Labels that only document a node, such as \`owner\` or \`site\`, aren't reported.`,
   bad: `
@@ -465,7 +467,9 @@ export const myidMissing = declareError({
   why: `A ZooKeeper server must keep its ID. If a JSON file decides which nodes are servers, a position would change whenever a host appears or disappears, and servers that disagree about IDs can lose their quorum or elect two leaders.
 
 In such an ensemble, a server's ID is therefore the number at the end of its name, from 1 to 255. List the other servers in \`ids\`.`,
+  complete: true,
   bad: `
+cluster prod
 node * from json("hosts.json")
 ensemble main on *
                  ^ no number from 1 to 255 at the end of the name`,

@@ -1,5 +1,5 @@
 // Finds unused variables, groups and ensembles, and nodes without a role.
-import { diagnose } from "../diagnostics/code.ts";
+import { diagnose, type Diagnostic } from "../diagnostics/code.ts";
 import { formatList } from "../diagnostics/wording.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { memoize } from "../../support/memoize.ts";
@@ -104,13 +104,9 @@ export function reportUnused(
     const withoutRole = declared.filter(({ node }) => idleNodes.has(node)).map(({ node }) => node.name);
     if (pattern === undefined || withoutRole.length === 0) continue;
     const them = withoutRole.length === 1 ? "it" : "them";
-    const entry = declared.find(({ node }) => idleNodes.has(node))?.node.entry;
-    if (entry !== undefined) {
-      const message = `${formatList(withoutRole)} ${withoutRole.length === 1 ? "has" : "have"} no role, so mesosc generates no files for ${them}`;
-      const help = `check the labels, add ${them} after \`on\` in a role, or write \`drop node ${withoutRole.length === 1 ? withoutRole[0] : "PATTERN"}\``;
-      report(
-        diagnose(unusedDeclaration, entry, { what: "node", message, label: "no selector matches this node", help }),
-      );
+    const first = declared.find(({ node }) => idleNodes.has(node))?.node;
+    if (first?.entry !== undefined) {
+      report(diagnoseIdleEntries(first, first.entry, withoutRole, roles));
       continue;
     }
     const node = `node \`${pattern.text}\``;
@@ -124,6 +120,24 @@ export function reportUnused(
     const help = `add ${them} after \`on\` in ${likelyRoles(declared, roles)}, or remove ${them}: mesosc generates no files for a node without a role`;
     report(diagnose(unusedDeclaration, pattern.span, { what: "node", message, label, help }));
   }
+}
+
+/** For nodes from data. Points to the labels of the first one that the roles' selectors compare. */
+function diagnoseIdleEntries(first: Node, entry: Span, names: readonly string[], roles: readonly Role[]): Diagnostic {
+  const keys = new Set(
+    roles.flatMap(({ syntax }) => syntax.selector?.terms.flatMap(({ label }) => label?.key.text ?? []) ?? []),
+  );
+  const labels = [...keys].flatMap((key) => first.settings.get(key) ?? []);
+  const [verb, them, pattern] = names.length === 1 ? ["has", "it", first.name] : ["have", "them", "PATTERN"];
+  const words = {
+    what: "node",
+    message: `${formatList(names)} ${verb} no role, so mesosc generates no files for ${them}`,
+    label: "no role",
+    help: `check the labels, add ${them} after \`on\` in a role, or write \`drop node ${pattern}\``,
+  };
+  return diagnose(unusedDeclaration, entry, words, {
+    related: labels.map(({ span }) => ({ span, message: "matches no role" })),
+  });
 }
 
 /** A longer list of roles would not be a useful hint. */

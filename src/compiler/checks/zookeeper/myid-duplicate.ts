@@ -21,7 +21,7 @@ IDs above 255 must also differ in their low byte, which is the only part that a 
 ensemble main on m[1..3] { ids = { m3: 2 } }
                                        ^ already used by m2`,
   good: ["m3: 2", "m3: 9"],
-  *checkEnsemble({ servers }) {
+  *checkEnsemble({ servers, hasIdsFromNames }) {
     const ids = new Set(servers.map(lowByte));
     // A lower ID, or that of a position, may belong to a retired server that can return. The usual IDs end at 254.
     let free = (Math.max(servers.length, ...servers.map((server) => lowByte(server) ?? 0)) % 254) + 1;
@@ -34,7 +34,8 @@ ensemble main on m[1..3] { ids = { m3: 2 } }
         const span = idSpan(second);
         const { id } = second;
         const both = `${nameOf(first)} and ${nameOf(second)}`;
-        const origin = first.idOrigin.kind === "written" ? "here" : "from its position in this list";
+        const byDefault = hasIdsFromNames === true ? "from its name" : "from its position in this list";
+        const origin = first.idOrigin.kind === "written" ? "here" : byDefault;
         yield {
           span,
           message:

@@ -18,7 +18,7 @@ export default declareEnsembleCheck({
   title: "server ID that depends on the order of generated data",
   why: `A ZooKeeper server must keep its ID. By default, the ID is the server's position, so it moves to a different host if a generated list is reordered or loses an entry. Servers that disagree about IDs can lose their quorum or elect two leaders. \`myid-changed\` detects this only with a state file, which a fresh checkout may not have.
 
-The cluster file therefore has to determine the IDs of servers whose addresses come from \`json(…)\` or from a list in \`-D\`. With a map from names to addresses, each ID must equal the number at the end of the node's name, or be listed in \`ids\`. With a list of addresses, \`ids\` must list each server by its address.`,
+The cluster file therefore has to determine the IDs of servers whose addresses come from \`at json(…)\` or from a list in \`-D\`. With a map from names to addresses, each ID must equal the number at the end of the node's name, or be listed in \`ids\`. With a list of addresses, \`ids\` must list each server by its address.`,
   bad: `
 node m[1..3] at json("hosts.json")
 ensemble main on m[1..3]

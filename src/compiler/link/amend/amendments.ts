@@ -27,7 +27,7 @@ export interface History {
   readonly nodeChanges: NodeChange[];
 }
 
-/** Has an entry for each declaration that was changed, and for each valid `amend` and `drop`. */
+/** Has an entry for each declaration that was changed or has `nodeChanges`, and for each valid `amend` and `drop`. */
 export type Amendments = ReadonlyMap<DeclarationSyntax, Readonly<History>>;
 
 /** By kind and name. A `node` declaration is listed under each of its names. */

@@ -30,7 +30,8 @@ export function inheritanceOf(
   // `amendments` maps a declaration, and each `amend` and `drop` of it, to one shared history, whose `written` lists them in
   // order. The last entry is the final change, and the one before it is what that change inherits. `parent` is the smallest
   // included file that leads to the inherited entry.
-  const changes = [...new Set(amendments.values())].flatMap(({ written }) => {
+  const changed = [...new Set(amendments.values())].filter(({ written }) => written.length > 1);
+  const changes = changed.flatMap(({ written }) => {
     const [previous, change] = written.slice(-2) as [DeclarationSyntax, DeclarationSyntax];
     const parents = (includes.get(change.span.source) ?? []).filter((file) => contains(file, previous.span.source));
     const [parent] = parents.sort((left, right) => treeOf(left.source).size - treeOf(right.source).size);

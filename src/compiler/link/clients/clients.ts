@@ -70,10 +70,15 @@ function linkClient(syntax: ClientSyntax, totals: AddressTotals, context: Client
     }
   }
   const implied = isScraper ? usesOf(context.roles, "metrics", header.span) : [];
+  const version = readText("version", block, context);
+  const addresses = readAddresses(syntax, totals, context);
+  // A node whose address has an error is listed by its name.
+  const hasError = addresses.some(({ text }) => context.nodes.drafts.get(text)?.node.hasAddressError === true);
   return {
     ...header,
-    version: readText("version", block, context),
-    addresses: readAddresses(syntax, totals, context),
+    ...(hasError && { hasError }),
+    version,
+    addresses,
     zk: hasSession ? readSession(header, block, context) : undefined,
     uses: writtenUses(block, context) ?? implied,
   };

@@ -21,7 +21,7 @@ import { languageSetting } from "../values/language-settings.ts";
 import { invalid, type NodeView } from "../values/node-view.ts";
 import { assignAddresses, type AddressMaps } from "./node-addresses.ts";
 import { readLabel, readNodeBlock, type Labels, type NodeContext } from "./node-blocks.ts";
-import { addressOfEntry, fieldsOf, type DataEntry } from "./node-data.ts";
+import { addressOfEntry, diagnoseEntry, fieldsOf, type DataEntry } from "./node-data.ts";
 import type { DeclaredNode } from "./nodes.ts";
 
 export interface DataContext extends NodeContext {
@@ -32,25 +32,32 @@ export interface DataContext extends NodeContext {
   readonly matchedChanges: Map<NodeChange, Set<string>>;
 }
 
-/** `block` is that of the declaration. Omits the nodes that are dropped. */
+/** `block` is that of the declaration. Omits the nodes that are dropped. Undefined if an entry was reported as no node at all. */
 export function declareDataNodes(
   syntax: NodeSyntax,
   block: Block,
   entries: readonly DataEntry[],
   changes: readonly NodeChange[],
   context: DataContext,
-): readonly DeclaredNode[] {
+): readonly DeclaredNode[] | undefined {
   const { matchedChanges, report } = context;
   for (const change of changes) matchedChanges.set(change, matchedChanges.get(change) ?? new Set());
   const changesOf = indexChanges(changes);
   const readerOf = memoize((declaration: NodeSyntax) => createAddressReader(declaration, context));
   const allFields = new Set<string>();
-  return entries.flatMap((entry): DeclaredNode | [] => {
+  let isComplete = true;
+  const nodes = entries.flatMap((entry): DeclaredNode | [] => {
     const { key: name, keySpan } = entry;
     const own = changesOf(name);
     for (const change of own) matchedChanges.get(change)?.add(name);
     const amendments = own.map((change) => change.syntax);
     if (amendments.some(isDrop)) return [];
+    const malformed = diagnoseEntry(entry);
+    if (malformed !== undefined) {
+      report(malformed);
+      isComplete = false;
+      return [];
+    }
 
     const fields = fieldsOf(entry);
     for (const { key } of fields) allFields.add(key);
@@ -79,6 +86,7 @@ export function declareDataNodes(
       readAddress: (view) => (withAt === undefined ? addressOfEntry(entry, report) : readerOf(withAt)(view)),
     };
   });
+  return isComplete ? nodes : undefined;
 }
 
 /** For the `at` of a declaration or an amendment. */

@@ -288,7 +288,8 @@ function expandAddress(datum: Datum, report: Report): readonly AddressText[] | u
   return report(diagnosePattern(text, expansion.problem, partSpan(datum, start, end)));
 }
 
-export function readAddress(address: AddressText, report: Report): Address | typeof invalid {
+/** `key` is what messages call the value. */
+export function readAddress(address: AddressText, report: Report, key = "at"): Address | typeof invalid {
   const { text, span } = address;
   const reading = classifyAddress(text);
   if ("kind" in reading) return { kind: reading.kind, ...address };
@@ -297,7 +298,7 @@ export function readAddress(address: AddressText, report: Report): Address | typ
   if (isAbsoluteName && existingFilesAt(span) !== undefined) return { kind: "name", ...address };
   const hint = hints[reading.fault];
   const found = text === "" ? "an empty string" : `\`${text}\``;
-  const data = { key: "at", expected: "an IP address or host name", found, ...(hint === undefined ? {} : { hint }) };
+  const data = { key, expected: "an IP address or host name", found, ...(hint === undefined ? {} : { hint }) };
   // Without its prefix length, the network `10.0.0.0/24` would compile as the address of a host.
   const hasSuffix = reading.fault === "port" || (reading.fault === "prefix-length" && /\/(?:32|128)$/.test(text));
   const otherFix = hasSuffix ? replaceText(span, spanText(span).replace(/[:/]\d+(?="?$)/, "")) : undefined;

@@ -5,7 +5,7 @@
 import { wrongType } from "../../catalog/codes.ts";
 import { plainText, showDatum, type Datum, type DatumEntry, type DatumKey } from "../../catalog/datum.ts";
 import type { Report } from "../../catalog/value-type.ts";
-import { diagnose, replaceText, type Words } from "../../diagnostics/code.ts";
+import { diagnose, replaceText, type Diagnostic } from "../../diagnostics/code.ts";
 import { formatList } from "../../diagnostics/wording.ts";
 import type { Address } from "../../model/cluster.ts";
 import { excerpt } from "../../syntax/problem.ts";
@@ -104,40 +104,55 @@ export function fieldsOf({ value }: DataEntry): readonly DatumEntry[] {
   return value.entries.filter((field) => field.key !== "name" && plainText(field.value) !== "");
 }
 
+const adviceOnNull = "the value may not have been known when the file was written; generate the file again";
+
+/** The error for an entry that is neither an address nor the object of one host. */
+export function diagnoseEntry({ key, keySpan, value }: DataEntry): Diagnostic | undefined {
+  const message = `the entry \`${excerpt(key)}\` is not a node`;
+  const label = "expected an address, or an object with an address and labels";
+  if (value === undefined) {
+    const words = { message: `the entry \`${excerpt(key)}\` is \`null\``, label, help: adviceOnNull };
+    return diagnose(addressUnmapped, keySpan, words);
+  }
+  const isContainer =
+    value.kind === "list" ||
+    (value.kind === "map" && value.entries.length > 0 && value.entries.every((field) => field.value.kind === "map"));
+  const help = 'select the map of the hosts, as in `json("PATH#/KEY")`, or convert the file to such a map with jq';
+  return isContainer ? diagnose(addressUnmapped, keySpan, { message, label, help }) : undefined;
+}
+
 /** An entry without an address is an error, because its name may not resolve. */
 export function addressOfEntry(entry: DataEntry, report: Report): Address | typeof invalid {
-  const value = entry.value?.kind === "map" ? findAddressField(entry.value) : entry.value;
-  const text = value && plainText(value);
-  if (value !== undefined && text !== undefined) return readAddress({ text, span: value.span }, report);
-  if (value === undefined) report(diagnose(addressUnmapped, entry.keySpan, describeMissingAddress(entry)));
-  else report(diagnose(wrongType, value.span, { key: entry.key, expected: "one address", found: showDatum(value) }));
+  const value = entry.value?.kind === "map" ? findAddressField(entry, entry.value, report) : entry.value;
+  if (value === undefined) return invalid;
+  const text = plainText(value);
+  if (text !== undefined) return readAddress({ text, span: value.span }, report, entry.key);
+  report(diagnose(wrongType, value.span, { key: entry.key, expected: "one address", found: showDatum(value) }));
   return invalid;
 }
 
-/** Undefined if the first of the fields is `null`, since the next one may be an address in a different network. */
-function findAddressField({ entries, nulls = [] }: DataMap): Datum | undefined {
+/** Undefined if an error was reported. */
+function findAddressField(
+  { key, keySpan }: DatumKey,
+  { entries, nulls = [] }: DataMap,
+  report: Report,
+): Datum | undefined {
+  const message = (): string => `the entry \`${excerpt(key)}\` has no address`;
   for (const name of addressFields) {
-    const field = entries.find(({ key }) => key === name);
-    if (field !== undefined || nulls.some(({ key }) => key === name)) return field?.value;
-  }
-  return undefined;
-}
-
-function describeMissingAddress({ key, value }: DataEntry): Words {
-  const message = `the entry \`${excerpt(key)}\` has no address`;
-  if (value?.kind !== "map" || value.nulls?.some((field) => addressFields.includes(field.key)) === true) {
-    const help = "the address may not have been known when the file was written; generate the file again";
-    return { message, label: "the address is `null`", help };
+    const field = entries.find((each) => each.key === name);
+    if (field !== undefined) return field.value;
+    // The next field may have an address in a different network.
+    const unknown = nulls.find((each) => each.key === name);
+    if (unknown === undefined) continue;
+    return report(
+      diagnose(addressUnmapped, unknown.keySpan, { message: message(), label: "is `null`", help: adviceOnNull }),
+    );
   }
   const label = `no field ${formatList(
     addressFields.map((field) => `\`${field}\``),
     "or",
   )}`;
-  const fields = value.entries.map((field) => field.key);
-  const other = fields.find((field) => /^(?:private|internal)\w*(?:ip|addr)/i.test(field)) ?? "FIELD";
-  const hasHosts = value.entries.length > 0 && value.entries.every((field) => field.value.kind === "map");
-  const help = hasHosts
-    ? `if this is the map of the hosts, add \`/${excerpt(key)}\` to the keys after \`#\` in \`json("PATH#/KEY")\``
-    : `add one of these fields, or name another one after \`json(…)\`: \`at "\${node.${other}}"\``;
-  return { message, label, help };
+  const other = entries.find((field) => /^(?:private|internal)\w*(?:ip|addr)/i.test(field.key))?.key ?? "FIELD";
+  const help = `add one of these fields, or name another one after \`json(…)\`: \`at "\${node.${other}}"\``;
+  return report(diagnose(addressUnmapped, keySpan, { message: message(), label, help }));
 }

@@ -38,6 +38,7 @@ const fixable: readonly string[] = [
   "module-missing",
   "myid-changed",
   "myid-duplicate",
+  "myid-missing",
   "myid-positional",
   "myid-unstable",
   "network-malformed",

@@ -68,7 +68,7 @@ test.each([
   [{ ...map, zk2: "${cluster.name}" }, expect.stringMatching(/^(?:wrong-type|pattern-malformed) h.json/)],
   [{ ...map, zk2: { ip: "10.0.0.5" } }, "wrong-type h.json {"],
   [{ ...map, zk2: null }, 'address-unmapped cluster.mesos json("h.json")'],
-  [{ ...map, zk4: "10.0.0.4" }, 'unused-declaration cluster.mesos json("h.json")'],
+  [{ ...map, zk4: "10.0.0.4" }, 'unused-declaration h.json "zk4"'],
   [output(map, true), "json-invalid h.json {"],
 ])("mistake %# gets one diagnostic", (json, expected) => {
   expect(found(analyzed(whole, json))).toEqual([expected]);
