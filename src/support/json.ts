@@ -49,7 +49,10 @@ export class JsonError extends Error {
 /** The document may be valid, but exceeds the limit for nesting. */
 export class JsonDepthError extends JsonError {}
 
-const blanks = /[ \t\r\n]*/y;
+function isBlank(code: number): boolean {
+  return code === 32 || code === 10 || code === 13 || code === 9;
+}
+
 const scalar =
   /"(?:[^"\\\u0000-\u001f]|\\(?:["\\/bfnrt]|u[\da-fA-F]{4}))*"|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?|true|false|null/y;
 
@@ -60,9 +63,7 @@ export function locateJson(text: string, maxDepth: number): JsonNode {
 
   /** Skips whitespace, and then the token if it is next. */
   function accept(token: string): boolean {
-    blanks.lastIndex = offset;
-    blanks.test(text);
-    offset = blanks.lastIndex;
+    while (isBlank(text.charCodeAt(offset))) offset += 1;
     if (!text.startsWith(token, offset)) return false;
     offset += token.length;
     return true;
@@ -74,19 +75,16 @@ export function locateJson(text: string, maxDepth: number): JsonNode {
 
   function readScalar() {
     scalar.lastIndex = offset;
-    const [found] = scalar.exec(text) ?? [];
-    if (found === undefined) {
+    if (!scalar.test(text)) {
       if (text[offset] !== '"') throw expected("a value");
       throw new JsonError(offset, "unterminated string, or one with a control character or invalid escape sequence");
     }
     const start = offset;
     offset = scalar.lastIndex;
-    return {
-      kind: "scalar",
-      value: JSON.parse(found) as string | number | boolean | null,
-      start,
-      end: offset,
-    } as const;
+    const found = text.slice(start, offset);
+    const isPlainString = found.startsWith('"') && !found.includes("\\");
+    const value = isPlainString ? found.slice(1, -1) : (JSON.parse(found) as string | number | boolean | null);
+    return { kind: "scalar", value, start, end: offset } as const;
   }
 
   function readItems<Item>(close: string, readItem: () => Item): readonly Item[] {

@@ -1,6 +1,5 @@
 // Reports the fields in the data of nodes that were probably meant to have an effect, but have none. Most unused fields are
 // meant for other tools, so far fewer are reported than in a node's block (labels.ts).
-import { groupBy } from "../../../support/group-by.ts";
 import type { Report } from "../../catalog/value-type.ts";
 import { diagnose, type Words } from "../../diagnostics/code.ts";
 import { mistyped } from "../../diagnostics/nearest.ts";
@@ -77,9 +76,11 @@ function findServerId(key: string, owners: readonly NodeDraft[], { roles }: Decl
 
 /** `"observer": true` on a server that votes. */
 function findObserver(key: string, owners: readonly NodeDraft[], declared: Declared): Finding | undefined {
-  for (const [text, own] of groupBy(owners, ({ node }) => node.settings.get(key)?.text)) {
-    if (!/^[a-z01]+$/i.test(text) || readIntent(key, text) !== "observer") continue;
+  const values = ["true", "false", "observer"].filter((text) => readIntent(key, text) === "observer");
+  for (const text of values) {
+    const own = owners.filter(({ node }) => node.settings.get(key)?.text === text);
     const [draft] = own;
+    if (draft === undefined) continue;
     const nodes = new Set(own.map(({ node }) => node.name));
     if (describeMembership("observer", key, { syntax: draft.syntax, nodes }, declared) === undefined) continue;
     const help = `write \`observers = ${key} = ${text}\` in the block of the ensemble`;

@@ -2,13 +2,14 @@
 //
 // The block has the defaults, an entry's fields override them, and amendments override both. Most fields are labels, which bypass
 // the block, so that thousands of nodes can share it. Only a node with a setting such as `os`, or an amendment, gets its own.
-import { memoize } from "../../../support/memoize.ts";
+import { memoize, memoizeText } from "../../../support/memoize.ts";
 import { wrongType } from "../../catalog/codes.ts";
 import { plainText, type Datum, type DatumEntry } from "../../catalog/datum.ts";
+import type { Report } from "../../catalog/value-type.ts";
 import { diagnose, reword } from "../../diagnostics/code.ts";
 import type { NodeSetting } from "../../model/cluster.ts";
 import { failureDomains } from "../../model/failure-domains.ts";
-import type { BlockSyntax, NodeSyntax, SettingSyntax, ValueSyntax } from "../../syntax/syntax.ts";
+import type { NodeSyntax, SettingSyntax, ValueSyntax } from "../../syntax/syntax.ts";
 import { cover } from "../../text/source.ts";
 import { isDrop } from "../amend/heads.ts";
 import { keyOf, mergeBlocks } from "../amend/merge.ts";
@@ -20,7 +21,7 @@ import { maskedText } from "../values/json-file.ts";
 import { languageSetting } from "../values/language-settings.ts";
 import { invalid, type NodeView } from "../values/node-view.ts";
 import { assignAddresses, type AddressMaps } from "./node-addresses.ts";
-import { readLabel, readNodeBlock, type Labels, type NodeContext } from "./node-blocks.ts";
+import { noLabels, readLabel, readNodeBlock, type Labels, type NodeContext } from "./node-blocks.ts";
 import { addressOfEntry, diagnoseEntry, fieldsOf, type DataEntry } from "./node-data.ts";
 import type { DeclaredNode } from "./nodes.ts";
 
@@ -40,53 +41,66 @@ export function declareDataNodes(
   changes: readonly NodeChange[],
   context: DataContext,
 ): readonly DeclaredNode[] | undefined {
-  const { matchedChanges, report } = context;
+  const { matchedChanges, uses, report } = context;
   for (const change of changes) matchedChanges.set(change, matchedChanges.get(change) ?? new Set());
   const changesOf = indexChanges(changes);
   const readerOf = memoize((declaration: NodeSyntax) => createAddressReader(declaration, context));
+  const isUsed = memoizeText((key) => uses.has(`node.${key}`) || failureDomains.includes(key) || key === "versions");
   const allFields = new Set<string>();
+  const nodes: DeclaredNode[] = [];
   let isComplete = true;
-  const nodes = entries.flatMap((entry): DeclaredNode | [] => {
+  for (const entry of entries) {
     const { key: name, keySpan } = entry;
     const own = changesOf(name);
     for (const change of own) matchedChanges.get(change)?.add(name);
-    const amendments = own.map((change) => change.syntax);
-    if (amendments.some(isDrop)) return [];
+    if (own.some((change) => isDrop(change.syntax))) continue;
     const malformed = diagnoseEntry(entry);
     if (malformed !== undefined) {
       report(malformed);
       isComplete = false;
-      return [];
+      continue;
     }
 
     const fields = fieldsOf(entry);
     for (const { key } of fields) allFields.add(key);
-    const blocks = amendments.flatMap((amendment) => amendment.block ?? []);
-    const isInBlock = ({ key }: DatumEntry): boolean =>
-      languageSetting(key, "node") !== undefined ||
-      blocks.some(({ items }) => items.some((item) => keyOf(item) === key));
-    const items = fields.filter(isInBlock).flatMap((field) => asSetting(field, context) ?? []);
-    if (items.length > 0) blocks.unshift({ kind: "block", items, span: keySpan });
-    const merge = (outer: BlockSyntax | undefined, inner: BlockSyntax): BlockSyntax =>
-      mergeBlocks(outer, inner, keySpan, report);
-
-    const withAt = [syntax, ...amendments].findLast(({ addresses }) => addresses.length > 0);
-    return {
+    const isShared = own.length === 0 && !fields.some(isSetting);
+    const parts = isShared ? { block, labels: fields } : mergeOwnBlock(syntax, block, entry, own, context);
+    const withAt = own.findLast((change) => change.syntax.addresses.length > 0)?.syntax ?? syntax;
+    nodes.push({
       name,
       nameSpan: keySpan,
-      block: blocks.length === 0 ? block : readNodeBlock(blocks.reduce(merge, syntax.block), context),
-      entry: {
-        keySpan,
-        allFields,
-        ...readLabels(
-          fields.filter((field) => !isInBlock(field)),
-          context,
-        ),
-      },
-      readAddress: (view) => (withAt === undefined ? addressOfEntry(entry, report) : readerOf(withAt)(view)),
-    };
-  });
+      block: parts.block,
+      entry: { keySpan, allFields },
+      labels: readLabels(parts.labels, isUsed, report),
+      readAddress: withAt.addresses.length === 0 ? () => addressOfEntry(entry, report) : readerOf(withAt),
+    });
+  }
   return isComplete ? nodes : undefined;
+}
+
+function isSetting({ key }: DatumEntry): boolean {
+  return languageSetting(key, "node") !== undefined;
+}
+
+/** Moves the settings among an entry's fields into a block, along with the labels that an amendment replaces or drops. */
+function mergeOwnBlock(
+  syntax: NodeSyntax,
+  shared: Block,
+  entry: DataEntry,
+  changes: readonly NodeChange[],
+  context: DataContext,
+): { readonly block: Block; readonly labels: readonly DatumEntry[] } {
+  const amendments = changes.flatMap((change) => change.syntax.block ?? []);
+  const amended = new Set(amendments.flatMap(({ items }) => items.map(keyOf)));
+  const isInBlock = (field: DatumEntry): boolean => isSetting(field) || amended.has(field.key);
+  const fields = fieldsOf(entry);
+  const items = fields.filter(isInBlock).flatMap((field) => asSetting(field, context.report) ?? []);
+  const labels = fields.filter((field) => !isInBlock(field));
+  if (items.length + amendments.length === 0) return { block: shared, labels };
+
+  let merged = mergeBlocks(syntax.block, { kind: "block", items, span: entry.keySpan }, entry.keySpan, context.report);
+  for (const amendment of amendments) merged = mergeBlocks(merged, amendment, entry.keySpan, context.report);
+  return { block: readNodeBlock(merged, context), labels };
 }
 
 /** For the `at` of a declaration or an amendment. */
@@ -107,26 +121,27 @@ function createAddressReader(syntax: NodeSyntax, context: DataContext): Declared
 }
 
 /** An inventory has many fields that mean nothing to mesosc, such as nested objects. Their values are checked only if they are used. */
-function readLabels(fields: readonly DatumEntry[], { uses, report }: DataContext): Labels {
+function readLabels(fields: readonly DatumEntry[], isUsed: (key: string) => boolean, report: Report): Labels {
   const settings = new Map<string, NodeSetting>();
-  const invalidKeys = new Set<string>();
+  let { invalidKeys } = noLabels;
   for (const { key, value } of fields) {
-    const isUsed = uses.has(`node.${key}`) || failureDomains.includes(key) || key === "versions";
     // The editor would show a password among the node's labels.
-    if (key === "address" || (!isUsed && isMasked(value))) continue;
-    const label = readLabel(key, value, isUsed ? report : () => undefined);
+    if (key === "address" || (!isUsed(key) && isMasked(value))) continue;
+    const label = readLabel(key, value, isUsed(key) ? report : ignore);
     if (label !== undefined) settings.set(key, label);
-    else if (isUsed) invalidKeys.add(key);
+    else if (isUsed(key)) invalidKeys = new Set([...invalidKeys, key]);
   }
   return { settings, invalidKeys };
 }
+
+function ignore(): undefined {}
 
 function isMasked(value: Datum): boolean {
   return value.kind === "list" ? value.items.some(isMasked) : maskedText(value.span) !== undefined;
 }
 
 /** The field as it would be written in the node's block. Undefined if an error was reported. */
-function asSetting({ key, keySpan, value }: DatumEntry, { report }: DataContext): SettingSyntax | undefined {
+function asSetting({ key, keySpan, value }: DatumEntry, report: Report): SettingSyntax | undefined {
   if (key === "user") {
     const words = {
       message:

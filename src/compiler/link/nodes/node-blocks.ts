@@ -40,7 +40,9 @@ export function readNodeBlock(syntax: BlockSyntax | undefined, context: NodeCont
 }
 
 /** The values of `${node.…}` for a node that has only `head` and these labels so far. */
-export function withLabels(head: NodeView, { settings, invalidKeys }: Labels): NodeView {
+export function withLabels(head: NodeView, labels: Labels): NodeView {
+  if (labels === noLabels) return head;
+  const { settings, invalidKeys } = labels;
   return {
     name: head.name,
     entry: head.entry,

@@ -12,7 +12,7 @@ import { excerpt } from "../../syntax/problem.ts";
 import type { AddressSyntax } from "../../syntax/syntax.ts";
 import { spanText, type Span } from "../../text/source.ts";
 import { addressUnmapped, emptySelector, jsonInvalid } from "../codes.ts";
-import { compareNames, joinNames } from "../names/collapse-ranges.ts";
+import { joinNames } from "../names/collapse-ranges.ts";
 import { compileGlob, isGlob } from "../names/glob.ts";
 import { invalid } from "../values/node-view.ts";
 import type { Resolver } from "../values/resolve.ts";
@@ -59,7 +59,19 @@ export function readNodeData(
   const others = entries.length === all.length ? [] : all.filter((entry) => !isSelected(entry));
   for (const { key } of entries) names.delete(key);
   if (entries.length === 0 || names.size > 0) return reportUnmatched(pattern, [...names], map, report);
-  return { entries: entries.sort(({ key: a }, { key: b }) => compareNames(a, b) || (a < b ? -1 : 1)), others };
+  return { entries: sortByName(entries), others };
+}
+
+/** `a2` comes before `a10`. The order reaches the generated files, so it doesn't depend on the collation of Node.js. */
+function sortByName(entries: readonly DataEntry[]): readonly DataEntry[] {
+  const keyed = entries.map((entry) => ({
+    entry,
+    order: entry.key.replaceAll(/\d+/g, (digits) => digits.padStart(10, "0")),
+  }));
+  keyed.sort((left, right) =>
+    (left.order === right.order ? left.entry.key < right.entry.key : left.order < right.order) ? -1 : 1,
+  );
+  return keyed.map(({ entry }) => entry);
 }
 
 function reportNoMap(datum: Datum, data: AddressSyntax, report: Report): undefined {
@@ -108,7 +120,6 @@ const adviceOnNull = "the value may not have been known when the file was writte
 
 /** The error for an entry that is neither an address nor the object of one host. */
 export function diagnoseEntry({ key, keySpan, value }: DataEntry): Diagnostic | undefined {
-  const message = `the entry \`${excerpt(key)}\` is not a node`;
   const label = "expected an address, or an object with an address and labels";
   if (value === undefined) {
     const words = { message: `the entry \`${excerpt(key)}\` is \`null\``, label, help: adviceOnNull };
@@ -118,7 +129,8 @@ export function diagnoseEntry({ key, keySpan, value }: DataEntry): Diagnostic | 
     value.kind === "list" ||
     (value.kind === "map" && value.entries.length > 0 && value.entries.every((field) => field.value.kind === "map"));
   const help = 'select the map of the hosts, as in `json("PATH#/KEY")`, or convert the file to such a map with jq';
-  return isContainer ? diagnose(addressUnmapped, keySpan, { message, label, help }) : undefined;
+  if (!isContainer) return undefined;
+  return diagnose(addressUnmapped, keySpan, { message: `the entry \`${excerpt(key)}\` is not a node`, label, help });
 }
 
 /** An entry without an address is an error, because its name may not resolve. */

@@ -60,8 +60,9 @@ export interface DeclaredNode {
   readonly name: string;
   readonly nameSpan: Span;
   readonly block: Block;
-  /** Set for a node from data. */
-  readonly entry?: NonNullable<NodeView["entry"]> & Labels;
+  /** These two are set for a node from data. */
+  readonly entry?: NodeView["entry"];
+  readonly labels?: Labels;
   readonly readAddress: (view: NodeView) => Address | typeof invalid | undefined;
 }
 
@@ -226,8 +227,11 @@ function reportName(
   return "rejected";
 }
 
-function makeNode({ name, block, entry, readAddress }: DeclaredNode, syntax: NodeSyntax, context: Context): NodeDraft {
-  const fromData = entry ?? noLabels;
+function makeNode(
+  { name, block, entry, labels: fromData = noLabels, readAddress }: DeclaredNode,
+  syntax: NodeSyntax,
+  context: Context,
+): NodeDraft {
   const address = readAddress(withLabels(viewOfHead(name, undefined, entry), fromData));
   const head = viewOfHead(name, address === invalid ? invalid : address?.text, entry);
   const labels = context.labelReaderOf(block)(head, fromData);

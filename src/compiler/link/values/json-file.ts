@@ -1,5 +1,5 @@
 // Reads the value of `json("PATH#/KEY")`. Its parts have spans in the JSON file, so that errors point there.
-import { groupBy } from "../../../support/group-by.ts";
+import { groupBy, groupsOfSeveral } from "../../../support/group-by.ts";
 import {
   JsonDepthError,
   JsonError,
@@ -52,6 +52,8 @@ export interface NodeLookup {
 /** By object: the lookup of each call, and the nodes whose missing entry has been reported. */
 type Lookups = Map<JsonNode, { readonly bySource: Map<Source, NodeLookup>; readonly missing: Set<string> }>;
 
+type JsonObject = Extract<JsonNode, { kind: "map" }>;
+
 interface JsonFile {
   readonly root: JsonNode;
   readonly text: string;
@@ -59,7 +61,7 @@ interface JsonFile {
   readonly shown: string;
 }
 
-/** The text of each source before its secrets were masked. */
+/** The text of each source that has secrets, before they were masked. */
 const originals = new WeakMap<Source, string>();
 
 /** Parses each file once, although a call can be evaluated for each node. */
@@ -76,7 +78,7 @@ export function createJsonFiles(host: CompilerHost, report: Report): JsonFiles {
     if (file === undefined) return undefined;
     const source = sourcesOf(call).get(names.uri) ?? { ...names, text: file.shown, readBy: call };
     sourcesOf(call).set(names.uri, source);
-    originals.set(source, file.text);
+    if (file.shown !== file.text) originals.set(source, file.text);
     const values = valuesOf(source);
     if (!values.has(pointer)) values.set(pointer, select(file, source, request, lookups, report));
     return values.get(pointer);
@@ -123,14 +125,20 @@ function adviceOn(error: JsonError, path: string): string {
     : "convert the file to JSON first, for example with `ansible-inventory --list` or `terraform output -json`";
 }
 
-/** In source order. Not even a diagnostic about one of these values shows it. */
-function secretsIn(node: JsonNode): readonly JsonNode[] {
-  if (node.kind === "scalar") return hasPassword(String(node.value)) ? [node] : [];
-  if (node.kind === "list") return node.items.flatMap(secretsIn);
-  const isOutput = isSensitive(node);
-  return node.entries.flatMap(({ key, value }) =>
-    (isOutput ? key === "value" : isRelatedToPasswords(key)) ? [value] : secretsIn(value),
-  );
+/** Adds to `found`, in source order. Not even a diagnostic about one of these values shows it. */
+function secretsIn(node: JsonNode, found: JsonNode[] = []): readonly JsonNode[] {
+  if (node.kind === "scalar") {
+    if (typeof node.value === "string" && hasPassword(node.value)) found.push(node);
+  } else if (node.kind === "list") {
+    for (const item of node.items) secretsIn(item, found);
+  } else {
+    const isOutput = isSensitive(node);
+    for (const { key, value } of node.entries) {
+      if (isOutput ? key === "value" : isRelatedToPasswords(key)) found.push(value);
+      else secretsIn(value, found);
+    }
+  }
+  return found;
 }
 
 function mask(text: string, parts: readonly JsonNode[]): string {
@@ -148,7 +156,7 @@ const entriesOf = memoize(
 );
 
 function fieldOf(node: JsonNode, key: string): JsonNode | undefined {
-  return entriesOf(node).get(key)?.[0]?.value;
+  return node.kind === "map" ? node.entries.find((entry) => entry.key === key)?.value : undefined;
 }
 
 /** The value in an output of `terraform output -json`: `{ "sensitive": false, "type": …, "value": … }`. */
@@ -205,27 +213,35 @@ function select(
       const items = allOf(node.items.map(convert));
       return items && { kind: "list", items, span };
     }
-    if (node.kind === "map") {
-      const fields = [...entriesOf(node).values()];
-      const entries = allOf(fields.filter(hasValue).map((same) => convertEntry(same, node === file.root)));
-      if (entries === undefined || entries.length === fields.length) return entries && { kind: "map", entries, span };
-      return { kind: "map", entries, span, nulls: fields.flatMap((same) => (hasValue(same) ? [] : same.map(keyOf))) };
-    }
+    if (node.kind === "map") return convertObject(node, span);
     if (typeof node.value === "string") return { kind: "string", text: node.value, span };
     if (node.value !== null) return { kind: "word", text: file.text.slice(node.start, node.end), span };
     const help = "the value may not have been known when the file was written; generate the file again";
     return reject(span, { message: "expected a value, found `null`", label: "no value", help });
   }
 
-  function convertEntry(same: readonly JsonEntry[], mayBeOutput: boolean): DatumEntry | undefined {
-    const entry = only(same);
-    const node = entry && (mayBeOutput ? unwrap(entry.value) : entry.value);
-    const value = node && convert(node);
-    return entry && value && { key: entry.key, keySpan: spanOf(entry), value };
+  /** As in Terraform, a field whose value is `null` is omitted. */
+  function convertObject(object: JsonObject, span: Span): Datum | undefined {
+    const repeated = groupsOfSeveral(object.entries, ({ key }) => key);
+    for (const same of repeated.values()) only(same);
+    if (repeated.size > 0) return undefined;
+    const entries: DatumEntry[] = [];
+    const nulls: DatumKey[] = [];
+    for (const entry of object.entries) {
+      if (entry.value.kind === "scalar" && entry.value.value === null) {
+        nulls.push(keyOf(entry));
+        continue;
+      }
+      const node = object === file.root ? unwrap(entry.value) : entry.value;
+      const value = node && convert(node);
+      if (value !== undefined) entries.push({ key: entry.key, keySpan: spanOf(entry), value });
+    }
+    if (entries.length + nulls.length < object.entries.length) return undefined;
+    return nulls.length === 0 ? { kind: "map", entries, span } : { kind: "map", entries, span, nulls };
   }
 
   /** Each label of a node can have a call of its own, but a missing node is reported only for the first. */
-  function lookUpNode(name: string, object: Extract<JsonNode, { kind: "map" }>): "found" | "missing" {
+  function lookUpNode(name: string, object: JsonObject): "found" | "missing" {
     const known = lookups.get(object) ?? { bySource: new Map<Source, NodeLookup>(), missing: new Set<string>() };
     lookups.set(object, known);
     if (!entriesOf(object).has(name)) {
@@ -284,11 +300,6 @@ export function keysAfter(pointer: string, text: string): readonly string[] {
     .flatMap(({ value }) => entriesIn(value))
     .filter(({ value }) => !isSensitive(value));
   return [...new Set(readable.map(({ key }) => key.replaceAll("~", "~0").replaceAll("/", "~1")))];
-}
-
-/** As in Terraform, an entry whose value is `null` is omitted. */
-function hasValue(same: readonly JsonEntry[]): boolean {
-  return same.some(({ value }) => value.kind !== "scalar" || value.value !== null);
 }
 
 /** Thousands of nodes can each miss their key, and each suggestion compares it with all keys. */

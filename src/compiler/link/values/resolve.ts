@@ -93,7 +93,7 @@ export function createResolver(
     definition: (value) => followVariables(value, context),
     missingSecrets: () => [...context.missingSecrets.values()],
     secretUses: () => [...context.secretUses.values()],
-    nodeLookups: context.jsonFiles.lookups,
+    nodeLookups: () => context.jsonFiles.lookups(),
   };
 }
 

@@ -4,6 +4,7 @@ import type { Analysis } from "../../../../src/compiler/analysis.ts";
 import { describe as inWords } from "../../../../src/compiler/diagnostics/describe.ts";
 import { applyFix } from "../../../../src/compiler/diagnostics/fixes.ts";
 import { printText } from "../../../../src/compiler/diagnostics/formats/text.ts";
+import type { Node } from "../../../../src/compiler/model/cluster.ts";
 import { spanText } from "../../../../src/compiler/text/source.ts";
 import { analysisOf, type Files } from "../../../helpers/analyze.ts";
 
@@ -37,7 +38,7 @@ const found = ({ diagnostics }: Analysis) =>
 /** Each node with its address, and with the label `key` if one is given. */
 function nodesOf(analysis: Analysis, key?: string): string {
   expect(found(analysis)).toEqual([]);
-  const valueOf = (node) => (key === undefined ? node.address?.text : node.settings.get(key)?.text) ?? "-";
+  const valueOf = (node: Node) => (key === undefined ? node.address?.text : node.settings.get(key)?.text) ?? "-";
   return (analysis.cluster?.nodes ?? []).map((node) => `${node.name}=${valueOf(node)}`).join(" ");
 }
 
