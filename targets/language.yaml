@@ -29,7 +29,7 @@ declarations:
     snippet: group ${1:name} = $0
   node:
     form: node PATTERN at ADDRESSES { … }
-    summary: Declares one or more hosts with their addresses. A pattern such as `m[1..3]` declares several.
+    summary: Declares one or more hosts with their addresses. A pattern such as `m[1..3]` declares several, and `node * from json("PATH")` reads them from a file.
     snippet: node ${1:name[1..3]} at $0
   ensemble:
     form: ensemble NAME on SELECTOR { … }
@@ -60,14 +60,20 @@ words:
     kind: keyword
     form: on SELECTOR
     summary: >-
-      Selects the nodes that a role runs on: names, patterns, wildcards and groups, separated by commas. Inside a role,
-      `on SELECTOR { … }` overrides settings for some of its nodes.
+      Selects the nodes that a role runs on: names, patterns, wildcards, groups and labels such as `rack = a`, separated
+      by commas. Inside a role, `on SELECTOR { … }` overrides settings for some of its nodes.
   at:
     kind: keyword
     form: at ADDRESSES
     summary: >-
       Lists one address for each node, in the order of their names. A variable or `json(…)` can supply a list or a
       map. A client also takes networks, nodes and groups.
+  from:
+    kind: keyword
+    form: node PATTERN from json("PATH#/KEY")
+    summary: >-
+      Declares a node for each entry of a map that matches the pattern. An entry is an address, or an object with labels
+      and the field `address`, `ip` or `ansible_host`.
   as:
     kind: keyword
     form: as NAME
@@ -233,7 +239,7 @@ settings:
   - facts:
       name: ids
       type: json
-      summary: Server IDs by node. A node that is not listed uses its position in the selector as its ID.
+      summary: Server IDs by node. The default is a node's position in the selector or, if JSON data decides which nodes are servers, the number at the end of its name.
     takes: "a map of server IDs, normally between 1 and 255, such as { m1: 1, m3: 9 }"
     places: [ensemble]
     narrowing: refused
@@ -241,7 +247,7 @@ settings:
       name: observers
       type: list
       summary: Nodes that serve clients but do not vote.
-    takes: nodes such as zk4, zk[4..5] or [zk4, zk5]
+    takes: nodes such as zk4, zk[4..5], [zk4, zk5] or site = backup
     places: [ensemble]
     narrowing: refused
   - facts:

@@ -26,7 +26,7 @@ export function languageExamples(): readonly CorpusEntry[] {
     // All environment variables and other files that the reference uses.
     given: {
       environment: { MARATHON_SECRET: "s3cr3t", KAFKA_PASSWORD: "s3cr3t" },
-      otherFiles: { "terraform.json": readFileSync(`${root}/docs/examples/terraform/terraform.json`, "utf8") },
+      otherFiles: { "hosts.json": readFileSync(`${root}/docs/examples/hosts.json`, "utf8") },
     },
   }));
 }

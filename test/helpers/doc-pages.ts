@@ -18,6 +18,9 @@ export const manualPages = ["README.md", "ARCHITECTURE.md", "grammar/language.md
 
 export const guides = pages.filter((page) => !/^docs\/(reference\/|internals\/|README)/.test(page));
 
+/** The JSON file that the examples in the documentation read. */
+export const exampleData = { "hosts.json": readFileSync(join(root, "docs/examples/hosts.json"), "utf8") };
+
 /** The complete cluster files that the pages show. */
 export function shownClusters(): readonly { readonly name: string; readonly text: string }[] {
   return ["README.md", ...pages].flatMap((page) => {

@@ -85,24 +85,25 @@ npm install -g "./$(npm pack --silent)"`;
   });
 });
 
-test.skipIf(lacks("jq"))("Terraform's outputs become addresses, without the sensitive ones", async () => {
+test.skipIf(lacks("jq"))("Terraform's outputs become nodes, without the sensitive ones", async () => {
   const terraform = fromConda("terraform", "1.14");
   assert(terraform !== undefined, "Terraform can't be downloaded");
   const folder = temporaryFolder({
-    "main.tf": `output "zookeeper" { value = { zk1 = "10.0.0.17" } }
+    "main.tf": `output "hosts" { value = { zk1 = "10.0.0.17" } }
 output "password" {
   value     = "hunter2"
   sensitive = true
 }`,
     "cluster.mesos":
-      'cluster prod { os = debian12  firewall = none }\nnode zk1 at json("terraform.json#/zookeeper")\nensemble main on zk1\n',
+      'cluster prod { os = debian12  firewall = none }\nnode * from json("hosts.json")\nensemble main on zk1\n',
   });
   // Without the last variable, Terraform asks its vendor for a newer version.
   const environment = { PATH: `${terraform}/bin:${process.env["PATH"]}`, HOME: folder, CHECKPOINT_DISABLE: "1" };
   const shell = shellIn({ folder, environment });
   expect(await shell("terraform apply -auto-approve")).toMatchObject({ exit: 0 });
-  expect(await follow("docs/addresses.md#terraform", shell)).toContain("10.0.0.17:2181");
-  expect(readFileSync(`${folder}/terraform.json`, "utf8")).not.toContain("hunter2");
+  await follow("docs/addresses.md#terraform", shell);
+  expect((await shell("mesosc client-config --for plain")).output).toContain("10.0.0.17:2181");
+  expect(readFileSync(`${folder}/hosts.json`, "utf8")).not.toContain("hunter2");
 });
 
 describe("the developers' tools", () => {

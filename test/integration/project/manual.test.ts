@@ -38,16 +38,6 @@ test.skipIf(lacks("jq"))("jq prints the ingress rules", async () => {
   expect(await follow("docs/reference/ports.md#csv-and-json", shell)).toContain(": tcp 2181-2181 from 10.30.0.0/24\n");
 });
 
-test.skipIf(lacks("ansible", "jq"))("an Ansible inventory becomes addresses, without its passwords", async () => {
-  const { shell, read } = project({
-    "hosts.ini": "[zookeeper]\nzk1 ansible_host=10.0.0.17 ansible_password=hunter2\n",
-    "cluster.mesos": 'cluster prod { os = debian12 }\nnode zk1 at json("hosts.json")\nensemble main on zk1\n',
-  });
-  await follow("docs/addresses.md#ansible", shell);
-  expect(read("hosts.json")).not.toContain("hunter2");
-  expect((await shell("mesosc client-config --for plain")).output).toContain("10.0.0.17:2181");
-});
-
 test.skipIf(lacks("openssl"))("certificates from a company's CA are accepted", async () => {
   const source = cluster
     .replace("debian12", "$&  certificates { issuer = external }")

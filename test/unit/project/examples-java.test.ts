@@ -7,14 +7,14 @@ import { membersOf } from "../../../src/compiler/model/cluster.ts";
 import { analysisOf, type Files } from "../../helpers/analyze.ts";
 import { mesosc } from "../../helpers/cli.ts";
 import { languageExamples } from "../../helpers/corpus.ts";
-import { shownClusters } from "../../helpers/doc-pages.ts";
+import { exampleData, shownClusters } from "../../helpers/doc-pages.ts";
 import { targets } from "../../helpers/init.ts";
 
 const root = join(import.meta.dirname, "../../..");
 const read = (path: string): string => readFileSync(join(root, path), "utf8");
 
 function javaProblems(files: Files): readonly string[] {
-  const { cluster, diagnostics } = analysisOf(files, { withoutSecrets: true });
+  const { cluster, diagnostics } = analysisOf(files, { withoutSecrets: true, otherFiles: exampleData });
   expect(membersOf(cluster?.roles ?? [])).not.toEqual([]);
   return diagnostics.map(({ code }) => code.code).filter((code) => ["java-unsupported", "jvm-refused"].includes(code));
 }

@@ -8,7 +8,7 @@ import { linkedBuiltinTargets } from "../../../src/compiler/workspace/workspace.
 import { diagnosticsOf, offByDefault } from "../../helpers/analyze.ts";
 import { applyRemedy } from "../../helpers/apply-remedy.ts";
 import { corpus, misconfigurations, type CorpusEntry } from "../../helpers/corpus.ts";
-import { shownClusters } from "../../helpers/doc-pages.ts";
+import { exampleData, shownClusters } from "../../helpers/doc-pages.ts";
 import { followHelp, type Outcome } from "../../helpers/follow-help.ts";
 import { changedHelpClusters, helpClusters } from "../../helpers/help-clusters.ts";
 import { proseHelp } from "../../helpers/prose-help.ts";
@@ -17,7 +17,11 @@ import { proseHelp } from "../../helpers/prose-help.ts";
 const clusters: readonly CorpusEntry[] = [
   ...corpus(),
   ...misconfigurations(),
-  ...shownClusters().map(({ name, text }) => ({ name, files: { "cluster.mesos": text }, given: {} })),
+  ...shownClusters().map(({ name, text }) => ({
+    name,
+    files: { "cluster.mesos": text },
+    given: { otherFiles: exampleData },
+  })),
   ...Object.entries(helpClusters).map(([name, files]) => ({ name, files, given: {} })),
   ...changedHelpClusters,
 ].sort((left, right) => JSON.stringify(left.files).length - JSON.stringify(right.files).length);
