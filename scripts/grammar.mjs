@@ -126,6 +126,9 @@ ${tokenRows.join("\n")}
 - After \`amend\` or \`drop\`, a role needs no \`placement\`. After \`drop\`, a declaration ends with its name. Both words are also
   valid names and keys.
 - A setting whose value is a list of nodes (\`observers\`) can omit the brackets around the list.
+- \`from\` is a keyword only after the pattern of a \`node\` declaration. Elsewhere, it is an ordinary \`NAME\`.
+- An \`equality\`, such as \`rack = a\`, selects nodes by label. In an \`address\`, it is valid only for a client. In a \`value\`,
+  it is valid only for an ensemble's \`observers\`. It can't follow an \`argument\`.
 
 ## Syntax diagrams
 

@@ -404,7 +404,7 @@ export function connective(text: string, meant: "," | "except", what: "addresses
   return { message: `unexpected ${quote(text)} in a list of ${what}`, label: `write \`${meant}\``, help };
 }
 
-/** `on role=worker`. `selector` names the nodes that have the label. */
+/** `on role == worker`. `selector` is what to write instead. */
 export function labelOperator(text: string, selector: string): Problem {
   const help = `write \`${excerpt(selector)}\``;
   return { message: `a selector compares a label only with \`=\`, found ${quote(text)}`, label: "expected `=`", help };
@@ -416,11 +416,31 @@ export function labelFilter(text: string, term: string): Problem {
   return { message: `a selector can't require two conditions: ${quote(text)}`, label: "second condition", help };
 }
 
-/** `on rack = [a, b]`. */
-export function labelList(key: string): Problem {
-  const help = `repeat the label for each value: \`${excerpt(key)} = a, ${excerpt(key)} = b\``;
+/** `on rack = [a, b]`, or `on rack in [a, b]`. */
+export function labelList(key: string, values: readonly string[]): Problem {
+  const terms = values.map((value) => `${key} = ${value}`).join(", ");
+  const help = `repeat the label for each value: \`${excerpt(terms)}\``;
   return { message: "a selector compares a label with one value, found a list", label: "expected one value", help };
 }
+
+/** `on rack = { … }`. */
+export function labelWithoutValue(key: string): Problem {
+  const help = `write \`${excerpt(key)} = VALUE\`; if ${quote(key)} is a node or a group, remove \`=\``;
+  return { ...expected("the value of a label", "="), help };
+}
+
+/** `node m1 at rack = a`. */
+export function labelAsAddress(text: string, clause: "at" | "from"): Problem {
+  const wanted = clause === "at" ? "an address" : '`json("PATH")`';
+  const help = `to give a node a label, put \`{ ${excerpt(text)} }\` at the end of its declaration`;
+  return { message: `expected ${wanted} after \`${clause}\`, found ${quote(text)}`, label: `expected ${wanted}`, help };
+}
+
+export const dataWithoutPattern: Problem = {
+  message: "expected a pattern before `from`",
+  label: "missing pattern",
+  help: "write `node * from` to declare a node for each entry",
+};
 
 /** `framework marathon batch`. `head` is the keyword and the product. */
 export function nameWithoutAs(head: string, name: string): Problem {

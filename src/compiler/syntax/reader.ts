@@ -18,7 +18,7 @@ import { partOf, spanText, type Source, type Span } from "../text/source.ts";
 import { syntaxError } from "./codes.ts";
 import { startsDeclaration } from "./keywords.ts";
 import * as problems from "./problem.ts";
-import { selectorSetting, type Syntax, type WordSyntax } from "./syntax.ts";
+import type { Syntax, WordSyntax } from "./syntax.ts";
 import type { Parts } from "./tree.ts";
 
 const emptySource: Source = { uri: "", name: "", text: "" };
@@ -28,8 +28,6 @@ interface OpenBracket {
   readonly closer: problems.Closer;
   /** Whether its items are separated by commas. */
   readonly hasCommas: boolean;
-  /** Whether it is the value of `observers`, whose items are the terms of a selector. */
-  readonly hasTerms: boolean;
   /** In a list, the values that lack quotes. They are reported together. */
   readonly unquoted: Span[];
 }
@@ -59,12 +57,15 @@ export abstract class Reader extends GrammarParser<Parts> {
   lastUnexpected: Token | undefined;
   /** The names in the most recent `node` declaration. More than one is an error. */
   nodeNames: readonly WordSyntax[] = [];
+  /** The key `observers` of an ensemble, while its value is being read. Only that value can select nodes by label. */
+  selectorKey: Token | undefined;
 
   protected start(source: Source, tokens: readonly Token[], isCutOff: boolean): void {
     this.input = [...tokens];
     [this.source, this.isCutOff, this.isComplete] = [source, isCutOff, true];
     [this.problems, this.corrected, this.open, this.nodeNames] = [[], [], [], []];
     [this.suspect, this.unclosedAfter, this.lastUnexpected] = [undefined, undefined, undefined];
+    this.selectorKey = undefined;
   }
 
   /** Releases the source, so that the shared parser doesn't keep it in memory. */
@@ -136,22 +137,22 @@ export abstract class Reader extends GrammarParser<Parts> {
     return !this.isNext(t.LeftBrace, 2) && !(isOverride && !this.isNext(t.Equals, 3));
   }
 
-  /** Whether the value at `distance` is a label with its `=`, as in `observers = role = observer`, or an item of such a list. */
+  /** Whether the word at `distance` starts a term in the value of `observers`, as `role` does in `observers = role = observer`. */
   startsLabelTerm(distance = 1): boolean {
-    if (!this.isNext(t.Equals, distance + 1)) return false;
-    // On the line after `observers =`, it is more likely the next setting.
-    const isOnlyTerm = this.followsSelectorKey(distance) && !startsLine(this.LA(distance), this.LA(distance - 1));
-    return isOnlyTerm || this.innermost()?.hasTerms === true;
-  }
-
-  private followsSelectorKey(distance: number): boolean {
-    return this.isNext(t.Equals, distance - 1) && this.LA(distance - 2).image === selectorSetting;
+    const [key, bracket] = [this.selectorKey, this.innermost()];
+    if (key === undefined || !this.isNext(t.Word, distance) || !this.isNext(t.Equals, distance + 1)) return false;
+    const [previous, word] = [this.LA(distance - 1), this.LA(distance)];
+    if (bracket?.closer === "]" && (previous === bracket.token || previous.image.endsWith(","))) return true;
+    // A word directly below `observers` is the key of the next setting, so a value is missing or a comma is extra.
+    const isAligned = startsLine(word, previous) && word.startColumn === key.startColumn;
+    return !isAligned && (bracket?.closer === "]" || bracket?.hasCommas === false);
   }
 
   /** Whether the next token is a comma followed by another value, and not by the next item of the block. */
   continuesValues(): boolean {
     const isValue = this.isNext(t.Name, 2) || this.isNext(t.Text, 2) || this.isNext(t.LetReference, 2);
     if (!this.isNext(t.Comma) || this.startsDeclaration(2)) return false;
+    if (this.startsLabelTerm(2)) return true;
     return isValue && !this.isNext(t.Separator, 3) && !this.isNext(t.LeftBrace, 3);
   }
 
@@ -272,8 +273,7 @@ export abstract class Reader extends GrammarParser<Parts> {
       this.mayHideCloser = false;
     }
     const closer = isOf(token, t.LeftBrace) ? "}" : isOf(token, t.LeftBracket) ? "]" : ")";
-    const hasTerms = closer === "]" && this.followsSelectorKey(0);
-    this.open.push({ token, closer, hasCommas: kind === "values", hasTerms, unquoted: [] });
+    this.open.push({ token, closer, hasCommas: kind === "values", unquoted: [] });
     if (this.open.length > maxBrackets) this.skipContents(token);
     return token;
   }
@@ -295,11 +295,8 @@ export abstract class Reader extends GrammarParser<Parts> {
     if (innermost === undefined || this.isNext(EOF)) return this.isNext(EOF);
     // A setting on its own line isn't in a list.
     const isSetting = this.isNext(t.Equals, 2) && this.isNext(t.Word) && startsLine(this.LA(1), this.LA(0));
-    return (
-      this.isNext(t.Closer) ||
-      this.startsDeclaration() ||
-      (isSetting && innermost.closer !== "}" && !innermost.hasTerms)
-    );
+    if (isSetting && innermost.closer !== "}" && !this.startsLabelTerm()) return true;
+    return this.isNext(t.Closer) || this.startsDeclaration();
   }
 
   /** Ends the innermost bracket, and reports it if `closer` is missing. */

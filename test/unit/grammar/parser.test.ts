@@ -14,8 +14,26 @@ test("chevrotain accepts the grammar", () => {
 });
 
 const lexeme = fc.constantFrom(
-  ..."include let cluster group node ensemble masters agents framework amend drop on at as except".split(" "),
-  ...["word", "n[1..3]", "zk://a:1,", "::1", '"text"', "$name", "{", "}", "[", "]", "(", ")", ",", ":", "=", "\n"],
+  ..."include let cluster group node ensemble masters agents framework amend drop from on at as except".split(" "),
+  ...[
+    "word",
+    "observers",
+    "n[1..3]",
+    "zk://a:1,",
+    "::1",
+    '"text"',
+    "$name",
+    "{",
+    "}",
+    "[",
+    "]",
+    "(",
+    ")",
+    ",",
+    ":",
+    "=",
+    "\n",
+  ],
 );
 
 test.each(["file", "flagValue"] as const)("a %s accepts any tokens without errors from chevrotain", (rule) => {
@@ -33,11 +51,20 @@ test.each(["file", "flagValue"] as const)("a %s accepts any tokens without error
 });
 
 const samples: Readonly<Record<string, readonly string[]>> = {
-  NAME: ["main", "n[1..3]", "10.0.0.1", "m*"],
-  WORD: ["port", "30s", "main/mesos"],
+  NAME: ["main", "n[1..3]", "10.0.0.1", "m*", "from"],
+  WORD: ["port", "30s", "main/mesos", "from"],
   STRING: ['"text"', '"""two\nlines"""'],
   VARIABLE: ["$name"],
 };
+
+/** A label in an address or a value is valid only in a few places, which syntax/labels.test.ts covers. */
+function withoutLabels(expression: Expression): Expression {
+  if (expression.kind !== "seq" && expression.kind !== "choice") return expression;
+  const members = expression.members.filter((member) => member.kind !== "optional" || member.item.name !== "equality");
+  return { ...expression, members: members.map(withoutLabels) };
+}
+
+const derivedRules = { ...rules, address: withoutLabels(rules.address), value: withoutLabels(rules.value) };
 
 /** Derives a random sentence from an expression. `pick(n)` returns a number below `n`, and 0 ends every recursion. */
 function derive(expression: Expression, pick: (count: number) => number): string {
@@ -50,7 +77,7 @@ function derive(expression: Expression, pick: (count: number) => number): string
     case "token":
       return oneOf(samples[expression.name] ?? []);
     case "rule":
-      return derive(rules[expression.name], pick);
+      return derive(derivedRules[expression.name], pick);
     case "seq":
       return expression.members.map((member) => derive(member, pick)).join(oneOf([" ", "\n  "]));
     case "choice":

@@ -31,7 +31,7 @@ import {
   reportSpacesInName,
   reportWordAfterClient,
 } from "./declarations.ts";
-import { reportMissingLabelValue, startsLabelValue } from "./labels.ts";
+import { getSelectorKey, reportLabelAsAddress, reportMissingLabelValue, startsLabelValue } from "./labels.ts";
 import { expectBracketedList, expectHeaderList } from "./lists.ts";
 
 type Recovery = Partial<Record<RuleName, Omit<RuleHooks<Parts>, "build">>>;
@@ -139,7 +139,7 @@ function recoverClauses(reader: Reader): Recovery {
       parts: {
         NAME: { read: (token) => readAddress(reader, token) },
         argument: expectOneArgument(reader),
-        equality: { when: () => reader.isNext(t.Name, 0) },
+        equality: { when: () => reader.isNext(t.Name, 0), after: (parts) => reportLabelAsAddress(reader, parts) },
       },
     },
     instance: {
@@ -193,7 +193,14 @@ function recoverBlocks(reader: Reader): Recovery {
         ")": expectCloser(reader, ")"),
       },
     },
-    setting: { parts: { WORD: key, reservation, "=": anySeparator, value: expectAssignedValue(reader, "=") } },
+    setting: {
+      parts: {
+        WORD: { ...key, after: (parts) => (reader.selectorKey = getSelectorKey(parts)) },
+        reservation,
+        "=": anySeparator,
+        value: expectAssignedValue(reader, "=", () => (reader.selectorKey = undefined)),
+      },
+    },
   };
 }
 

@@ -14,7 +14,7 @@ import type { Reader } from "../reader.ts";
 import { skipUnexpected } from "../skip.ts";
 import type { Syntax } from "../syntax.ts";
 import type { Parts } from "../tree.ts";
-import { continuesWithLabel } from "./labels.ts";
+import { continuesWithLabel, reportSecondCondition } from "./labels.ts";
 
 type BracketedList = "list" | "map" | "call";
 /** The lists without brackets: `node NAMES`, `on NODES` and `at ADDRESSES`. */
@@ -72,8 +72,9 @@ function continuesWithoutComma(reader: Reader, kind: HeaderList, parts: Parts): 
   const isAddressValue = startsAddressValue(reader, kind);
   // Only a word or string on the same line, before the block or the next declaration, can be a further item.
   if (!reader.isWordInHeader()) return false;
-  // In `on role = agent rack = a`, a comma would select more nodes, and not fewer, so none is suggested.
-  return (isAddressValue || reader.isNext(t.Name)) && !reader.isNext(t.Equals, 2);
+  if (!reader.isNext(t.Equals, 2)) return isAddressValue || reader.isNext(t.Name);
+  // `on role = agent rack = a` has a second condition, whereas `on m1 quorum = 2` lacks a brace.
+  return kind === "nodes" && reader.isNext(t.Name) && reader.isNext(t.Equals, -1);
 }
 
 /** Unlike a node, an address can be a string or a variable. */
@@ -104,7 +105,9 @@ function expectCommas(reader: Reader, kind: BracketedList | HeaderList): Omit<Li
   const allowsLeadingComma = kind === "map" || kind === "addresses";
   return {
     beforeItem({ previous, items }) {
-      if (previous === "item") reportMissingComma(reader, items.at(-1) as Syntax);
+      if (previous !== "item") return;
+      if (kind === "nodes" && reader.isNext(t.Equals, 2)) reportSecondCondition(reader);
+      else reportMissingComma(reader, items.at(-1) as Syntax);
     },
     afterItem(parts) {
       // The comma after a URL is part of the URL's token.

@@ -89,6 +89,14 @@ export function repairInventoryAddress(scan: Scan, token: Token): boolean {
   return consume(scan, 2, retype(token, t.At, "at"));
 }
 
+/** Reads `node from json("hosts.json")` as `node * from json("hosts.json")`. In `node from at …`, `from` is the node's name. */
+export function repairMissingPattern(scan: Scan, token: Token): boolean {
+  const precedesData = isAny(peek(scan, 1), t.String, t.LetReference) || peek(scan, 2)?.image === "(";
+  if (!precedesData || !isTopLevel(scan) || !isDeclarationKeyword(scan, -1, t.Node)) return false;
+  suggest(scan, getSpan(scan, token), problems.dataWithoutPattern, "* from");
+  return consume(scan, 1, retype(token, t.Bare, "*"), token);
+}
+
 /** Whether the token at `distance` is one of `keywords`, and starts a declaration. */
 function isDeclarationKeyword(scan: Scan, distance: number, ...keywords: readonly TokenType[]): boolean {
   if (!startsHeader(scan, distance) || !isAny(peek(scan, distance), ...keywords)) return false;

@@ -21,7 +21,7 @@ import {
   repairUnclosedSection,
 } from "./blocks.ts";
 import { repairAdjacentValues, repairExpression } from "./expressions.ts";
-import { repairExtraAs, repairHeaderWord, repairInventoryAddress } from "./headers.ts";
+import { repairExtraAs, repairHeaderWord, repairInventoryAddress, repairMissingPattern } from "./headers.ts";
 import {
   repairDashComment,
   repairIniHeading,
@@ -45,7 +45,9 @@ import {
   repairBraceExpansion,
   repairBracketedNames,
   repairConnective,
+  repairLabelMembership,
   repairLabelSelector,
+  repairMissingLabelValue,
 } from "./selectors.ts";
 
 /**
@@ -65,9 +67,11 @@ const repairs: readonly (readonly [Repair, ...TokenType[]])[] = [
   [repairAssignmentOperator, t.Separator],
   [repairVariableName, t.Word, t.LetReference],
   [repairExtraAs, t.As],
+  [repairMissingPattern, t.From],
   [repairHeaderWord, t.Bare, t.String, t.At],
   // Before `repairConnective`, which would read the `and` before a label as a comma.
   [repairLabelSelector, t.Name, t.Junk],
+  [repairLabelMembership, t.Name],
   [repairConnective, t.Bare, t.Junk, t.Comma, t.Colon],
   [repairAllNodes, t.Bare],
   [repairUnclosedSection, t.Word],
@@ -82,6 +86,8 @@ const repairs: readonly (readonly [Repair, ...TokenType[]])[] = [
   [repairBraceExpansion, t.Name],
   [repairBracketedNames, t.LeftBracket],
   [repairInventoryAddress, t.Bare],
+  // Before `repairBlockStart`, which would read the block as a map.
+  [repairMissingLabelValue, t.Equals],
   [repairBlockStart, t.Separator],
   [repairJsonBlock, t.String],
   [convertEntry],

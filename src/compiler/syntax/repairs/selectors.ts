@@ -18,6 +18,7 @@ import {
   maxLookahead,
   peek,
   peekText,
+  placeholder,
   report,
   retype,
   suggest,
@@ -87,7 +88,7 @@ function allowsExclusion(scan: Scan, clause: Token): boolean {
 }
 
 const filterWords = new Set(["where", "with", "if", "and", "&", "&&"]);
-const labelComparison = /^(?:(?:where|with|if|and|&&?) +)?(?:node\.)?([\w.-]+) *(==|!=|[=:]) *("[^"\n]*"|[\w.-]+)/;
+const labelComparison = /^(?:(?:where|with|if|and|&&?) +)?(?:node\.)?([\w.-]+) *(==|!=|[=:]) *("[^"\n]*"|\$?[\w.-]+)/;
 
 /** Reports a label with a different operator (`on role == worker`), or as a filter (`on a* where rack = r1`). */
 export function repairLabelSelector(scan: Scan, token: Token): boolean {
@@ -106,8 +107,9 @@ export function repairLabelSelector(scan: Scan, token: Token): boolean {
     report(scan, consumeText(scan, token, written), problems.labelFilter(written, term));
     return true;
   }
-  // `zk1:2181` is more likely a node with a port.
-  if (operator === "=" || (operator === ":" && /^\d/.test(value))) return false;
+  if (operator === "=") return false;
+  // `zk1:2181` is more likely a node with a port, and the colons in `fd00:a::1` are part of a word.
+  if (operator === ":" && (/^\d/.test(value) || token.image.includes(":"))) return false;
   const selector = operator === "!=" ? `* except ${term}` : term;
   // `except` applies to the whole selector, so it can replace only a negation that is the only term.
   const isAlone =
@@ -116,6 +118,30 @@ export function repairLabelSelector(scan: Scan, token: Token): boolean {
   if (operator === "!=" && !isAlone) report(scan, span, problems.labelOperator(written, `NODES except ${term}`));
   else suggest(scan, span, problems.labelOperator(written, selector), selector, { safe: operator === "==" });
   return true;
+}
+
+const membershipTest = /^([\w.-]+) +in +[[(] *([^[\](){}\r\n]+?) *[\])](?! *=)/;
+
+/** Suggests `rack = a, rack = b` for `rack in [a, b]`, and for Kubernetes' `rack in (a, b)`. */
+export function repairLabelMembership(scan: Scan, token: Token): boolean {
+  if (peek(scan, 1)?.image !== "in" || !expectsNode(scan)) return false;
+  const [written, key = "", list = ""] = membershipTest.exec(peekText(scan, token)) ?? [];
+  if (written === undefined) return false;
+  report(scan, consumeText(scan, token, written), problems.labelList(key, list.split(/ *, */)));
+  return true;
+}
+
+/** Reads the brace in `on rack = { … }` as the start of a block, and not of a map. */
+export function repairMissingLabelValue(scan: Scan, equals: Token): boolean {
+  const key = scan.output.at(-1);
+  if (key === undefined || peek(scan, 1)?.image !== "{" || !isAny(findClause(scan), t.On, t.Except)) return false;
+  // A pattern is no label, so `masters on m* = { … }` has an extra `=`.
+  if (/[*?[]/.test(key.image) && isTopLevel(scan)) return false;
+  // In `on rack = a = { … }`, the label has its value.
+  if (isOf(scan.output.at(-2), t.Equals)) return false;
+  report(scan, getSpan(scan, equals), problems.labelWithoutValue(key.image));
+  scan.output.splice(-1, 1, { ...key, payload: placeholder });
+  return consume(scan, 1);
 }
 
 const quantifiers = new Set(["all", "every", "each"]);
@@ -223,5 +249,7 @@ function findClause({ output }: Scan, lastIndex = output.length - 1): Token | un
 function introducesNames(tokens: readonly Token[], index: number): boolean {
   const previous = tokens[index - 1];
   if (tokens[index]?.image === "=") return isOf(tokens[index - 2], t.Group) || previous?.image === selectorSetting;
+  // `drop except` removes a setting with that name.
+  if (isOf(previous, t.Drop)) return isOf(tokens[index], t.On);
   return isAny(tokens[index], t.On, t.At, t.Except) && !isOf(previous, t.Separator);
 }
