@@ -1,4 +1,4 @@
-// Aligns `=`, `at`, `on`, opening braces and comments on adjacent rows.
+// Aligns `=`, `from`, `at`, `on`, opening braces and comments on adjacent rows.
 import type { Arrangement } from "./arrange.ts";
 import { continuationStep, wideGap, widthOf, type Layout } from "./gaps.ts";
 import type { Piece } from "./pieces.ts";
@@ -13,7 +13,7 @@ interface Column {
 /** From left to right. */
 const columns: readonly Column[] = [
   { kinds: ["setting", "let", "group"], signs: ["="] },
-  { kinds: ["node", "ensemble", "agents", "framework", "client"], signs: ["at", "on"] },
+  { kinds: ["node", "ensemble", "agents", "framework", "client"], signs: ["from", "at", "on"] },
   { kinds: ["node", "ensemble", "masters", "agents", "framework", "client", "section", "narrowing"], signs: ["{"] },
 ];
 
@@ -70,7 +70,8 @@ function commentOf({ gaps }: Arrangement, { first, comment, end, indentation }: 
 function columnStart(pieces: readonly Piece[], item: Item | undefined, { kinds, signs }: Column): number | undefined {
   if (item === undefined || !kinds.includes(item.kind)) return undefined;
   for (let index = item.first + 1; index <= item.last; index += 1) {
-    if (signs.includes(pieces[index]?.text ?? "")) return index;
+    const piece = pieces[index];
+    if (piece?.isWord === false && signs.includes(piece.text)) return index;
     index = item.groups.find(({ open }) => open === index)?.close ?? index;
   }
   return undefined;

@@ -14,6 +14,8 @@ export interface Piece {
   /** The lines (from 1) on which it begins and ends. */
   readonly line: number;
   readonly lastLine: number;
+  /** Whether it is a name, a key or a value. The `from` in `node from at …` is, and the keyword `from` isn't. */
+  readonly isWord: boolean;
   hasComma: boolean;
 }
 
@@ -21,19 +23,20 @@ interface Lexeme {
   readonly kind: Piece["kind"] | "comma";
   readonly start: number;
   readonly end: number;
+  readonly isWord?: boolean;
 }
 
 /** In source order. The file must not have syntax errors. */
 export function piecesOf(file: FileSyntax): readonly Piece[] {
   const { source } = file.span;
   const pieces: Piece[] = [];
-  for (const { kind, start, end } of lexemesOf(file)) {
+  for (const { kind, start, end, isWord = false } of lexemesOf(file)) {
     if (kind === "comma") {
       const token = pieces.findLast((piece) => piece.kind === "token");
       if (token !== undefined) token.hasComma = true;
     } else {
       const [line, lastLine] = [position(source, start).line, position(source, end).line];
-      pieces.push({ kind, start, end, text: source.text.slice(start, end), line, lastLine, hasComma: false });
+      pieces.push({ kind, start, end, text: source.text.slice(start, end), line, lastLine, isWord, hasComma: false });
     }
   }
   return pieces;
@@ -52,9 +55,9 @@ function lexemesOf(file: FileSyntax): readonly Lexeme[] {
     const [start, end] = [token.startOffset, endOf(token)];
     if (isOf(token, Comma)) return [{ kind: "comma", start, end }];
     // The comma after a URL in a list is part of the lexer's token.
-    if (wordEnds.get(start) !== end - 1) return [{ kind: "token", start, end }];
+    if (wordEnds.get(start) !== end - 1) return [{ kind: "token", start, end, isWord: wordEnds.has(start) }];
     return [
-      { kind: "token", start, end: end - 1 },
+      { kind: "token", start, end: end - 1, isWord: true },
       { kind: "comma", start: end - 1, end },
     ];
   });

@@ -13,7 +13,19 @@ const word = fc.constantFrom(
   "31000..32000",
   "slave*",
 );
-const name = fc.constantFrom("a", "node1", "main", "group", "let", "cluster", "client", "x-y", "a.b", "rack[a,b]");
+const name = fc.constantFrom(
+  "a",
+  "node1",
+  "main",
+  "group",
+  "let",
+  "cluster",
+  "client",
+  "from",
+  "x-y",
+  "a.b",
+  "rack[a,b]",
+);
 const key = fc.constantFrom(
   "os",
   "work_dir",
@@ -24,6 +36,7 @@ const key = fc.constantFrom(
   "client",
   "a",
   "observers",
+  "from",
 );
 const url = fc.constantFrom("zk://a:2181,b:2181/mesos", "zk://h:1", "http://x.example.com/y");
 const address = fc.constantFrom(
@@ -72,9 +85,15 @@ const { value } = fc.letrec<{ value: string; list: string; map: string }>((tie) 
     ),
 }));
 
+const label = fc
+  .tuple(fc.oneof(key, name), fc.oneof(word, name, address, string, url, fc.constantFrom("on", "except", "$name")))
+  .map(([each, of]) => `${each} = ${of}`);
+const term = fc.oneof({ weight: 3, arbitrary: word }, { weight: 1, arbitrary: label });
+const terms = fc.array(term, { minLength: 1, maxLength: 30 }).map((all) => all.join(" , "));
+
 const selector = fc
-  .tuple(fc.array(word, { minLength: 1, maxLength: 30 }), fc.array(word, { maxLength: 2 }))
-  .map(([terms, except]) => terms.join(" , ") + (except.length > 0 ? ` except ${except.join(" , ")}` : ""));
+  .tuple(terms, fc.array(term, { maxLength: 2 }))
+  .map(([included, except]) => included + (except.length > 0 ? ` except ${except.join(" , ")}` : ""));
 
 const { block } = fc.letrec<{ block: string; item: string }>((tie) => ({
   block: fc.array(tie("item"), { maxLength: 5 }).map((items) => `{ ${items.join(" ")} }`),
@@ -82,6 +101,7 @@ const { block } = fc.letrec<{ block: string; item: string }>((tie) => ({
     { maxDepth: 3, withCrossShrink: true },
     fc.tuple(key, value).map(([each, of]) => `${each} = ${of}`),
     fc.constant("observers = a , b"),
+    selector.map((nodes) => `drop on ${nodes}`),
     fc.tuple(key, tie("block")).map(([each, of]) => `${each} ${of}`),
     fc.tuple(selector, tie("block")).map(([nodes, of]) => `on ${nodes} ${of}`),
   ),
@@ -101,6 +121,7 @@ const declaration = fc.oneof(
   joined(
     "node",
     name,
+    maybe(joined("from", fc.constantFrom('json("hosts.json#/hosts")', "$name"))),
     maybe(
       joined(
         "at",
@@ -110,10 +131,18 @@ const declaration = fc.oneof(
     maybe(block),
   ),
   joined("ensemble", name, "on", selector, maybe(block)),
+  joined(
+    "ensemble",
+    name,
+    "{ observers =",
+    fc.oneof(terms, joined("[", terms, "]")),
+    maybe(joined(key, "=", value)),
+    "}",
+  ),
   joined("masters on", selector, maybe(block)),
   joined("agents", maybe(name), "on", selector, maybe(block)),
   joined("framework", name, maybe(joined("as", name)), "on", selector, maybe(block)),
-  joined("client", name, maybe(joined("as", name)), maybe(joined("at", address)), maybe(block)),
+  joined("client", name, maybe(joined("as", name)), maybe(joined("at", fc.oneof(address, label))), maybe(block)),
 );
 
 /** A cluster file with one declaration per line. It may contain errors. */

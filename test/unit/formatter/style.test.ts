@@ -39,6 +39,39 @@ const rules: readonly (readonly [rule: string, pairs: readonly (readonly [writte
     ],
   ],
   [
+    "a label in a selector has one space on each side of its `=`",
+    [
+      ['agents on role=agent,rack =\n  $r except os="a b"', 'agents on role = agent, rack = $r except os = "a b"'],
+      ["group a=role=x\ngroup long=rack=y", "group a    = role = x\ngroup long = rack = y"],
+      [
+        "agents on a {\non rack=a{x=1}\non datacenter=on{x=2}\ndrop on os=b\ny=3}",
+        "agents on a {\n  on rack = a        { x = 1 }\n  on datacenter = on { x = 2 }\n  drop on os = b\n  y = 3\n}",
+      ],
+      [
+        "ensemble e {\nobservers=role=x,rack=y\nid=1}",
+        "ensemble e {\n  observers = role = x, rack = y\n  id        = 1\n}",
+      ],
+    ],
+  ],
+  [
+    "a long selector is wrapped between its terms",
+    [
+      [
+        `agents on ${"rack = abcdefghij, ".repeat(6)}rack = z`,
+        `agents on ${"rack = abcdefghij, ".repeat(4)}rack = abcdefghij,\n    rack = abcdefghij, rack = z`,
+      ],
+    ],
+  ],
+  [
+    "the keyword `from` is aligned with `at`",
+    [
+      [
+        'node a* from json("a.json") at "${node.ip}"\nnode from at 10.0.0.1\nnode m[1..3] from $hosts',
+        'node a*      from json("a.json") at "${node.ip}"\nnode from    at 10.0.0.1\nnode m[1..3] from $hosts',
+      ],
+    ],
+  ],
+  [
     "similar lines are aligned",
     [
       ["let a=1\nlet long = 2\n\nlet b=3", "let a    = 1\nlet long = 2\n\nlet b = 3"],
