@@ -65,7 +65,7 @@ Skips the selector of an `on' block."
       (setq found (save-match-data
                     (save-excursion
                       (and (> (car (syntax-ppss)) 0)
-                           (not (looking-back "\\_<\\(?:on\\|except\\)[[:space:]]+[^{}=]*" (line-beginning-position))))))))
+                           (not (looking-back "\\(?:[=,]\\|\\_<on\\|\\_<except\\)[[:space:]]+[[:alnum:]_.-]+" (line-beginning-position))))))))
     found))
 
 (defconst mesos-font-lock-keywords
@@ -85,6 +85,7 @@ Skips the selector of an `on' block."
     (,(concat mesos--start "\\(agents\\)[[:space:]]+\\(" mesos--name "\\)[[:space:]]+on[[:space:]]")
      (1 font-lock-keyword-face) (2 font-lock-type-face))
     (,(concat mesos--start "\\(node\\)[[:space:]]+[^[:space:]={}]") 1 font-lock-keyword-face)
+    (,(concat mesos--start "node[[:blank:]]+\\(?:[^[:space:][{}=\n]\\|\\[[^][\n]*\\]\\)+[[:blank:]]+\\(from\\)\\_>") 1 font-lock-keyword-face)
     ("[[:space:]{}]\\(on\\|at\\|except\\)[[:space:]]+[^[:space:]={}:]" 1 font-lock-keyword-face)
     (,(concat mesos--start "\\(amend\\|drop\\)[[:blank:]]+\\(?:\\(masters\\|agents\\|let\\)\\_>\\|[[:alpha:]]\\)")
      (1 font-lock-keyword-face) (2 font-lock-keyword-face nil t))

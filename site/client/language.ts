@@ -8,7 +8,7 @@ interface State {
   kind: "string" | "comment";
 }
 
-const keywords = new Set([...Object.keys(declarationDocs), "on", "at", "as", "except"]);
+const clauses = new Set(["on", "at", "as", "except"]);
 const rules: readonly (readonly [RegExp, string | undefined])[] = [
   [/^(?:#|\/\/).*/, "comment"],
   [/^"(?:[^"\\]|\\.)*"?/, "string"],
@@ -23,6 +23,17 @@ const rules: readonly (readonly [RegExp, string | undefined])[] = [
   [/^[{}[\]()]/, "bracket"],
 ];
 
+const followsEquals = /=\s*$/;
+const startsDeclaration = /^(?:\s*|(?:amend|drop)\s+)$/;
+const followsNodePattern = /^\s*(?:amend\s+)?node\s+(?:[^\s[=]|\[[^\]]*\])+\s+$/;
+
+/** `before` is the text of the line up to the word. */
+function isKeyword(word: string, before: string): boolean {
+  if (word === "from") return followsNodePattern.test(before);
+  if (clauses.has(word)) return !followsEquals.test(before);
+  return Object.hasOwn(declarationDocs, word) && startsDeclaration.test(before);
+}
+
 export const mesos = StreamLanguage.define<State>({
   name: "mesos",
   startState: () => ({ open: undefined, kind: "comment" }),
@@ -35,13 +46,15 @@ export const mesos = StreamLanguage.define<State>({
       return state.kind;
     }
     if (stream.eatSpace()) return null;
-    const isFirst = /^(?:\s*|(?:amend|drop)\s+)$/.test(stream.string.slice(0, stream.pos));
+    const before = stream.string.slice(0, stream.pos);
     for (const [pattern, style] of rules) {
       const from = stream.pos;
       if (!stream.match(pattern)) continue;
       const word = stream.string.slice(from, stream.pos);
-      const isKeyword = keywords.has(word) && (isFirst || !Object.hasOwn(declarationDocs, word));
-      return isKeyword && style !== "string" ? "keyword" : (style ?? null);
+      // In `on rack = a {`, `a` is a value, and not the name of a section.
+      if (style === "propertyName" && followsEquals.test(before) && /^\s*\{/.test(stream.string.slice(stream.pos)))
+        return null;
+      return isKeyword(word, before) ? "keyword" : (style ?? null);
     }
     stream.next();
     return null;

@@ -13,7 +13,8 @@ let s:letter = '[0-9A-Za-z_.*?%+-]'
 let s:word = '\%(' . s:letter . '\|/[/*]\@!\)\+'
 let s:before = '\%([0-9A-Za-z_.*?%+/\]-]\)\@1<!'
 let s:behind = '\%([0-9A-Za-z_.*?%+/[-]\)\@!'
-let s:start = '\%(^\|[[:space:]{}]\)\@1<='
+" A word after `=` or `:` is a value, even if it is spelled like a keyword.
+let s:start = '\%(^\|[[:space:]{}]\)\@1<=\%([=:]\s\)\@2<!'
 
 function! s:match(group, pattern, more) abort
   execute 'syntax match' a:group '`' . a:pattern . '`' a:more
@@ -38,7 +39,8 @@ syntax match mesosLet `\$[A-Za-z_][0-9A-Za-z_.-]*`
 syntax match mesosCall `[A-Za-z_][0-9A-Za-z_-]*\ze\s*(`
 
 " Keywords and names of declarations.
-call s:match('mesosJoint', '\%([[:space:]]\)\@1<=\%(on\|at\|except\)\ze\_s\+[^[:space:]={}:]', '')
+call s:match('mesosJoint', '\%([[:space:]]\)\@1<=\%(=\s\)\@2<!\%(on\|at\|except\)\ze\_s\+[^[:space:]={}:]', '')
+call s:match('mesosJoint', '\%(\<node\s\+\%([^[:space:][{}=]\|\[[^][]*\]\)\+\s\+\)\@200<=from\ze\_s', '')
 call s:match('mesosDeclaration', s:start . 'include\ze\s*"', '')
 call s:match('mesosDeclaration', s:start . 'let\ze\s\+[0-9A-Za-z_.-]\+\s*=', 'nextgroup=mesosLetName skipwhite')
 call s:match('mesosDeclaration', s:start . '\%(cluster\|group\|ensemble\)\ze\%(\s*[={]\)\@!\%(\s\|$\)', 'nextgroup=mesosName skipwhite')
@@ -56,13 +58,13 @@ syntax match mesosAs contained `as\ze\s` nextgroup=mesosName skipwhite
 " Blocks: settings, sections and `on` blocks.
 syntax region mesosBlock matchgroup=mesosBrace start=`{` end=`}` fold
       \ contains=@mesosValue,mesosSection,mesosKey,mesosNarrowing,mesosDrop
-call s:match('mesosDrop', s:start . '\%(=\s\)\@2<!drop\%(\s\+on\>\)\=\ze\s\+\w', 'contained')
+call s:match('mesosDrop', s:start . 'drop\%(\s\+on\>\)\=\ze\s\+\w', 'contained')
 call s:match('mesosSection', s:start . '[A-Za-z_][0-9A-Za-z_.-]*\ze\s*{', 'contained')
-call s:match('mesosKey', s:word . '\%(([0-9A-Za-z_.*-]\+)\)\=\ze\s*=', 'contained')
+call s:match('mesosKey', s:word . '\%(([0-9A-Za-z_.*-]\+)\)\=\ze\s*=', '')
 call s:match('mesosKey', s:word . '\ze\s*:\%(//\|\x*:\)\@!', 'contained')
-call s:match('mesosNarrowing', s:start . 'on\_s\+[^{}=:]\+\ze{', 'contained contains=mesosNarrow,mesosJoint,mesosWord,mesosPattern,mesosComment,mesosBlockComment,mesosOperator')
+call s:match('mesosNarrowing', s:start . 'on\_s\+[^[:space:]{}=:]\%([^{}"]\|"[^"]*"\)*\ze{', 'contained contains=mesosNarrow,mesosJoint,mesosKey,@mesosValue')
 call s:match('mesosNarrow', s:start . 'on\ze\_s', 'contained')
-syntax region mesosList matchgroup=mesosBrace start=`\%([0-9A-Za-z_.*?%+:\]-]\)\@1<!\[` end=`]` contains=@mesosValue
+syntax region mesosList matchgroup=mesosBrace start=`\%([0-9A-Za-z_.*?%+:\]-]\)\@1<!\[` end=`]` contains=@mesosValue,mesosKey
 
 syntax region mesosString start=`"` skip=`\\.` end=`"\|$` contains=mesosEscape,mesosBadEscape,mesosInterpolation
 syntax region mesosText start=`"""` skip=`\\.` end=`"""` contains=mesosEscape,mesosBadEscape,mesosInterpolation
