@@ -32,10 +32,15 @@ function withInclude({ files }: State): State {
   };
 }
 
+export const nodesFromJson: State = {
+  files: { ...file("site/hosts.mesos").files, ...file("site/hosts.json", "hosts.json").files },
+};
+
 const examples: Readonly<Record<string, State>> = {
   "A small cluster": firstCluster,
   "Your own zoo.cfg or Compose file": file("site/zoo.cfg", "zoo.cfg"),
   "Nodes in a separate file": withInclude(firstCluster),
+  "Nodes from JSON, selected by label": nodesFromJson,
   "Three masters, Marathon and Chronos": file("fixtures/walkthrough/cluster.mesos"),
   "ZooKeeper with backups": file("site/backups.mesos"),
   "ZooKeeper for Kafka": ensembleFor("kafka"),
@@ -68,7 +73,7 @@ const importedFile = `<p>Resolve the TODO comments before you deploy it. <button
 
 /** The `home` variant is embedded in the home page, and offers mistakes instead of the toolbar. */
 export async function playground(kind: "home" | "page"): Promise<string> {
-  const { picture = "", result } = await compile({ state: firstCluster });
+  const { picture = "", result } = await compile({ files: firstCluster.files });
   if (result === undefined) throw new Error("site/first.mesos has errors");
   const text = Object.values(firstCluster.files)[0] ?? "";
   const options = Object.entries(examples).map(

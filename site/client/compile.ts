@@ -28,8 +28,8 @@ export interface Result {
   readonly files: readonly ShownFile[];
   /** Markdown. */
   readonly plan: string;
-  /** The cluster file that the plan starts from: the first version of this cluster without errors. */
-  readonly before: string;
+  /** The files that the plan starts from: the first version of this cluster without errors. */
+  readonly before: State["files"];
 }
 
 export interface ShownFile {
@@ -38,18 +38,20 @@ export interface ShownFile {
 }
 
 export interface CompileRequest {
-  readonly state: State;
+  readonly files: State["files"];
+  /** The files that the plan starts from. Defaults to `files`. */
+  readonly before?: State["files"] | undefined;
   /** Defaults to the first node. */
   readonly node?: string | undefined;
   /** Defaults to the browser's color scheme. */
   readonly theme?: Theme | undefined;
 }
 
-export async function compile({ state, node: wanted, theme }: CompileRequest): Promise<CompileView> {
-  const [file = "cluster.mesos", text = ""] = Object.entries(state.files)[0] ?? [];
-  const { files, before = text } = state;
+export async function compile({ files, before = files, node: wanted, theme }: CompileRequest): Promise<CompileView> {
+  const [file = "cluster.mesos"] = Object.keys(files);
+  const isEdited = Object.entries(files).some(([path, text]) => before[path] !== text);
   const current = await analysisOf(files, file);
-  const deployed = before === text ? undefined : (await analysisOf({ ...files, [file]: before }, file)).checked;
+  const deployed = isEdited ? (await analysisOf(before, file)).checked : undefined;
   const previous = deployed && isSameCluster(deployed, current.cluster) ? recordOf(deployed) : undefined;
   const analysis = previous === undefined ? current : await analysisOf(files, file, previous);
   const picture = drawCluster(analysis, { theme });
@@ -62,7 +64,7 @@ export async function compile({ state, node: wanted, theme }: CompileRequest): P
     text: kind === "link" ? `→ ${mask(content)}\n` : mask(content),
   }));
   const plan = printPlan(planChange(previous ?? recordOf(analysis.valid), analysis.valid, analysis), "markdown");
-  return { picture, result: { nodes: trees.nodeNames, node, files: shown, plan, before: previous ? before : text } };
+  return { picture, result: { nodes: trees.nodeNames, node, files: shown, plan, before: previous ? before : files } };
 }
 
 /** Distinguishes an edit from a different cluster that was pasted over the example. */
@@ -87,7 +89,7 @@ function analysisOf(files: State["files"], file: string, previous?: ClusterRecor
 
 /** The requests that the page sends to the worker, in addition to those of the Language Server Protocol. */
 export interface Requests {
-  /** The files that the cluster file can include. */
+  /** The files that the cluster file can include or read. */
   open(project: Pick<State, "files"> & { readonly folder: string }): Promise<void>;
   compile(request: CompileRequest): Promise<CompileView>;
   /** The cluster file for a zoo.cfg or a Compose file. Null if the file configures no daemon. */

@@ -46,6 +46,7 @@ export function createEditor({ client, parent, name, uri, text, changed }: Edito
     extensions: [
       basicSetup,
       syntaxHighlighting(classHighlighter),
+      lintGutter(),
       EditorView.lineWrapping,
       EditorView.contentAttributes.of({ "aria-label": name }),
       EditorView.updateListener.of(({ docChanged, view }) => {
@@ -56,19 +57,11 @@ export function createEditor({ client, parent, name, uri, text, changed }: Edito
           changed();
         }, pause);
       }),
-      // A mesosc.json gets no language support.
+      // A JSON file isn't a document of the language server, which reads it as a file on disk.
       name.endsWith(".mesos")
-        ? [
-            mesos,
-            annotations,
-            codeFolding(),
-            keymap.of(foldKeymap),
-            lintGutter(),
-            client.plugin(uri, "mesos"),
-            followLinks,
-          ]
+        ? [mesos, annotations, codeFolding(), keymap.of(foldKeymap), client.plugin(uri, "mesos"), followLinks]
         : [],
-      isDaemonFile(name) ? [lintGutter(), client.plugin(uri, "plaintext")] : [],
+      isDaemonFile(name) ? client.plugin(uri, "plaintext") : [],
     ],
   });
 }
@@ -79,18 +72,18 @@ export async function showDiagnostics(
   diagnostics: readonly lsp.Diagnostic[],
 ): Promise<readonly Problem[]> {
   const plugin = LSPPlugin.get(view);
-  if (plugin === null) return [];
-  const { uri, client } = plugin;
-  const { doc } = view.state;
-  const actions = await client.request<lsp.CodeActionParams, readonly lsp.CodeAction[]>("textDocument/codeAction", {
-    textDocument: { uri },
-    range: wholeText(doc),
-    context: { diagnostics: [], only: ["quickfix"] },
-  });
+  const actions = await plugin?.client.request<lsp.CodeActionParams, readonly lsp.CodeAction[]>(
+    "textDocument/codeAction",
+    {
+      textDocument: { uri: plugin.uri },
+      range: wholeText(view.state.doc),
+      context: { diagnostics: [], only: ["quickfix"] },
+    },
+  );
   const mostSevereFirst = diagnostics.toSorted((left, right) => (left.severity ?? 1) - (right.severity ?? 1));
   const problems = mostSevereFirst.map((diagnostic): Problem => {
     const message = typeof diagnostic.message === "string" ? diagnostic.message : diagnostic.message.value;
-    const own = actions.filter((action) => action.diagnostics?.some((each) => isSame(each, diagnostic)));
+    const own = (actions ?? []).filter((action) => action.diagnostics?.some((each) => isSame(each, diagnostic)));
     return {
       from: offsetOf(view.state.doc, diagnostic.range.start),
       to: offsetOf(view.state.doc, diagnostic.range.end),
@@ -100,7 +93,9 @@ export async function showDiagnostics(
       message,
       renderMessage: () => paragraph(...withCode(message)),
       actions: own.flatMap(({ title, edit }) =>
-        edit?.changes === undefined ? [] : [{ name: title.replaceAll("`", ""), apply: () => apply(edit, client) }],
+        plugin === null || edit?.changes === undefined
+          ? []
+          : [{ name: title.replaceAll("`", ""), apply: () => apply(edit, plugin.client) }],
       ),
     };
   });

@@ -28,8 +28,8 @@ export async function startPlayground(element: HTMLElement, worker: Worker): Pro
 
   let loads = 0;
   let latest: State | undefined;
-  /** The first version of the cluster file, which the plan starts from. */
-  let before: string | undefined;
+  /** The first version of the files, which the plan starts from. */
+  let before: State["files"] | undefined;
   let result: Result | undefined;
   let path: string | undefined;
   /** The cluster file for the zoo.cfg or Compose file in the editor. */
@@ -37,9 +37,10 @@ export async function startPlayground(element: HTMLElement, worker: Worker): Pro
 
   async function load(state: State): Promise<void> {
     const folder = String(++loads);
-    before = state.before ?? Object.values(state.files)[0];
+    const [main = ""] = Object.keys(state.files);
+    before = state.before === undefined ? state.files : { ...state.files, [main]: state.before };
     // The editor is replaced at once, so that no keystroke goes to the previous one while a worker loads.
-    const opened = request("open", { folder, files: state.files }, Object.keys(state.files)[0]);
+    const opened = request("open", { folder, files: state.files }, main);
     source.load(folder, state.files);
     await opened;
     await update();
@@ -92,10 +93,10 @@ export async function startPlayground(element: HTMLElement, worker: Worker): Pro
   });
 
   async function showCluster(): Promise<void> {
-    const state = { files: source.files(), ...(before === undefined ? {} : { before }) };
+    const state = { files: source.files() };
     latest = state;
     const theme = document.documentElement.dataset["theme"] as Theme | undefined;
-    const shown = await request("compile", { state, node: result?.node, theme });
+    const shown = await request("compile", { ...state, before, node: result?.node, theme });
     if (state !== latest) return;
     before = shown.result?.before ?? before;
     if (shown.picture !== undefined) picture.innerHTML = shown.picture;

@@ -1,6 +1,7 @@
 // The source panel: an editor for each file, with its diagnostics below.
-import type { LSPClient } from "@codemirror/lsp-client";
+import { LSPPlugin, type LSPClient } from "@codemirror/lsp-client";
 import type { EditorView } from "@codemirror/view";
+import type * as lsp from "vscode-languageserver-protocol";
 import { annotate } from "./annotations.ts";
 import { button, paragraph, part, withCode } from "./dom.ts";
 import { createEditor, showDiagnostics, type Problem } from "./editor.ts";
@@ -26,6 +27,8 @@ interface OpenFile {
   readonly tab: HTMLButtonElement;
   problems: readonly Problem[];
 }
+
+const fileChanged: typeof lsp.FileChangeType.Changed = 2;
 
 export function createSource(element: HTMLElement, worker: Worker, changed: () => void): Source {
   const [tabs, editors, list] = [
@@ -100,6 +103,19 @@ export function createSource(element: HTMLElement, worker: Worker, changed: () =
     list.replaceChildren(...items);
   }
 
+  const texts = (): Readonly<Record<string, string>> =>
+    Object.fromEntries(files.map(({ name, view }) => [name, view.state.doc.toString()]));
+
+  /** The server reads a JSON file from its disk, so an edit is saved there, and reported as a file watcher would. */
+  async function save(folder: string, uri: string): Promise<void> {
+    // Another example may have been loaded since the edit.
+    if (!files.some((file) => file.uri === uri)) return;
+    await client.request("playground/open", { folder, files: texts() });
+    client.notification<lsp.DidChangeWatchedFilesParams>("workspace/didChangeWatchedFiles", {
+      changes: [{ uri, type: fileChanged }],
+    });
+  }
+
   function openFile(folder: string, name: string, text: string): OpenFile {
     const uri = `file:///${[folder, ...name.split("/")].map(encodeURIComponent).join("/")}`;
     const place = document.createElement("div");
@@ -111,6 +127,7 @@ export function createSource(element: HTMLElement, worker: Worker, changed: () =
       uri,
       text,
       changed() {
+        if (LSPPlugin.get(view) === null) void save(folder, uri);
         describe(view);
         changed();
       },
@@ -121,16 +138,16 @@ export function createSource(element: HTMLElement, worker: Worker, changed: () =
 
   return {
     clientFor,
-    load(folder, texts) {
+    load(folder, contents) {
       for (const { view } of files) view.destroy();
       editors.replaceChildren();
-      files = Object.entries(texts).map(([name, text]) => openFile(folder, name, text));
+      files = Object.entries(contents).map(([name, text]) => openFile(folder, name, text));
       // A link has the names of the files too, so any other name than the default is shown.
       const hasTabs = files.some(({ name }) => name !== "cluster.mesos");
       tabs.replaceChildren(...(hasTabs ? files.map(({ tab }) => tab) : []));
       if (files[0] !== undefined) show(files[0]);
     },
-    files: () => Object.fromEntries(files.map(({ name, view }) => [name, view.state.doc.toString()])),
+    files: texts,
     view: () => current?.view,
   };
 }

@@ -197,6 +197,22 @@ describe.skipIf(lacks("chromium"))("the website", () => {
     await page.getByLabel("nodes.mesos").waitFor();
   });
 
+  it("shows a mistake in a JSON file at its line", async () => {
+    const page = await openPlayground();
+    await page.getByLabel("Example").selectOption("Nodes from JSON, selected by label");
+    await page.getByRole("button", { name: "hosts.json", exact: true }).click();
+    await page.getByLabel("hosts.json").getByText("10.0.0.23").click();
+    await page.keyboard.press("Home");
+    await page.keyboard.insertText('"a5": { "ip": "10.0.0.300", "role": "agent", "rack": "b", "cpus": 8 },\n');
+    await page.getByRole("button", { name: "hosts.json (1)" }).waitFor();
+    await page.locator(".problems li.error").getByRole("button", { name: "Go to line 8" }).click();
+    for (let step = 0; step < '"10.0.0.3'.length; step++) await page.keyboard.press("ArrowRight");
+    await page.keyboard.press("Delete");
+    await page.locator(".problems li").waitFor({ state: "detached" });
+    await page.locator("[data-picture]", { hasText: "8 nodes" }).waitFor();
+    expect(await page.locator("[data-plan]").textContent()).toContain("a5");
+  });
+
   it("imports the files of a running cluster", async () => {
     const folder = temporaryFolder();
     cpSync(join(root, "docs/examples/nodes"), folder, { recursive: true });

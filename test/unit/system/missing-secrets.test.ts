@@ -233,7 +233,7 @@ describe("the commands", () => {
   });
 
   test("the playground shows a placeholder", async () => {
-    const { result } = await playground({ state: { files: { "cluster.mesos": text } } });
+    const { result } = await playground({ files: { "cluster.mesos": text } });
     expect(result?.files).toContainEqual({ path: "/etc/mesos/zk", text: "(secret env:ZK)\n" });
   });
 });
