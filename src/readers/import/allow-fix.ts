@@ -1,9 +1,11 @@
 // Creates the fix that suppresses a diagnostic with an `allow` comment, for `import` and the editor.
 import type { Diagnostic, Fix } from "../../compiler/diagnostics/code.ts";
 import { lineStart, position } from "../../compiler/text/line-column.ts";
+import { inClusterFile } from "../../compiler/text/source.ts";
 
 /** Inserts an allow comment above a line. Without a reason, the comment is an error until the user has written one. */
-export function allowFix({ code, span }: Diagnostic, reason = ""): Fix | undefined {
+export function allowFix(diagnostic: Diagnostic, reason = ""): Fix | undefined {
+  const [{ code }, span] = [diagnostic, inClusterFile(diagnostic.span)];
   if (code.allowable === false) return undefined;
   const { source } = span;
   const start = lineStart(source, position(source, span.start).line);

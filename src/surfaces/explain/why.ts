@@ -4,12 +4,14 @@
 // `dataDir=/srv/zk` of zoo.cfg has two: the setting, of the kind "written", and "the variable data".
 import { declarationAround } from "../../compiler/link/amend/heads.ts";
 import type { Reference } from "../../compiler/link/names/findings.ts";
-import type { FileSyntax } from "../../compiler/syntax/syntax.ts";
-import type { CheckedCluster, Node, Origin } from "../../compiler/model/cluster.ts";
-import { isWithin, spanText } from "../../compiler/text/source.ts";
+import type { FileSyntax, WordSyntax } from "../../compiler/syntax/syntax.ts";
+import { membersOn, settingsOf, type CheckedCluster, type Node, type Origin } from "../../compiler/model/cluster.ts";
+import { isWithin, spanText, type Span } from "../../compiler/text/source.ts";
 import { collectDrafts, servicesOn } from "../../compiler/generate/node-drafts.ts";
 import { Quoter, readMarks } from "../../compiler/generate/quoter.ts";
 import { maskPasswords } from "../../support/plain-passwords.ts";
+import type { Linked } from "../../compiler/link/link.ts";
+import { syntaxAt } from "../../compiler/syntax/walk.ts";
 
 export interface FileOrigins {
   readonly kind: "file" | "link";
@@ -20,8 +22,8 @@ export interface FileOrigins {
   readonly whole: readonly Origin[];
 }
 
-/** The parts of an analysis that locate variables. */
-export interface Variables {
+/** The parts of an analysis that locate variables and labels. */
+export interface Variables extends Pick<Linked, "selections"> {
   readonly references: readonly Reference[];
   readonly files: readonly FileSyntax[];
   /** The variables that `-D` overrides on the command line. Only their names matter here. */
@@ -49,11 +51,20 @@ export function originsOf(
   // Passwords are recognized by their keys. In a directory of options, a file has only the value, and its name is the key.
   const name = lines.length === 1 ? path : "";
   const onLines = new Set(lines.flatMap(({ indices }) => indices));
+  // The origin of `gc_delay = $delay` is in the `let`, but its key is in the override.
+  const keys = new Map(
+    membersOn(cluster, node)
+      .flatMap(settingsOf)
+      .map(({ origin, keySpan }) => [origin, keySpan]),
+  );
   const expand = (origin: Origin, place: string): readonly Origin[] =>
     entryOrigins(origin, place).flatMap((each) => [
-      each,
+      withEntry(each, node),
       ...(variables === undefined ? [] : variableOrigins(each, variables)),
       ...nodeOrigins(each, node),
+      ...(variables === undefined || each.kind !== "written"
+        ? []
+        : selectorOrigins(keys.get(each) ?? each.span, node, variables)),
     ]);
   return {
     kind: draft.kind,
@@ -66,7 +77,10 @@ export function originsOf(
         .flatMap((origin) => quoter.origins[origin] ?? [])
         .flatMap((origin) => expand(origin, `${path} ${text}`)),
     })),
-    whole: quoter.origins.filter((_, index) => !onLines.has(index)).flatMap((origin) => expand(origin, path)),
+    whole: [
+      ...quoter.origins.filter((_, index) => !onLines.has(index)).flatMap((origin) => expand(origin, path)),
+      ...(variables === undefined ? [] : platformOrigins(node, variables)),
+    ],
   };
 }
 
@@ -103,12 +117,69 @@ function variableOrigins(origin: Origin, { references, files, definitions }: Var
   return [...found.values()];
 }
 
-/** The node's own settings that a value interpolates, as in `${node.rack}`. */
+/** The values of the node that a value interpolates, as in `${node.rack}`, and those that they interpolate in turn. */
 function nodeOrigins(origin: Origin, node: Node): readonly Origin[] {
   if (origin.kind !== "written") return [];
-  const written = spanText(origin.span);
-  const used = [...node.settings.values()].filter(({ key }) => written.includes(`\${node.${key}}`));
-  return used.map(({ key, span }) => ({ kind: "derived", how: `the ${key} of ${node.name}`, from: [span] }));
+  const spans = new Map(Array.from(node.settings.values(), ({ key, span }) => [key, span]));
+  if (node.entry !== undefined) spans.set("name", node.entry).set("address", node.address?.span ?? node.entry);
+  const found = new Map<string, Origin>();
+  const values = [origin.span];
+  for (const value of values) {
+    for (const [key, span] of spans) {
+      if (found.has(key) || !spanText(value).includes(`\${node.${key}}`)) continue;
+      found.set(key, { kind: "derived", how: `the ${key} of ${node.name}`, from: [span] });
+      values.push(span);
+    }
+  }
+  return [...found.values()];
+}
+
+/** A node from data has its name from its entry, and not from the declaration's pattern. */
+function withEntry(origin: Origin, { span, entry }: Node): Origin {
+  if (origin.kind !== "derived" || entry === undefined) return origin;
+  return { ...origin, from: origin.from.map((each) => (each === span ? entry : each)) };
+}
+
+/** For a node from data, the settings that select the paths, the init system and the defaults of all its files. */
+function platformOrigins(node: Node, { selections }: Variables): readonly Origin[] {
+  if (node.entry === undefined) return [];
+  const selected = [...selections.values()].flatMap(
+    ({ nodes }) => nodes.find(({ draft }) => draft.node === node) ?? [],
+  );
+  return ["os", "cgroups"].flatMap((key): readonly Origin[] => {
+    const span = selected[0]?.draft.block.settings.get(key)?.value.span;
+    if (span === undefined) return [];
+    return [
+      { kind: "derived", how: `the ${key} of ${node.name}`, from: [span] },
+      ...nodeOrigins({ kind: "written", span }, node),
+    ];
+  });
+}
+
+/** The labels by which the overrides around a setting select the node, as in `on rack = a { … }`, also through groups. */
+function selectorOrigins(setting: Span, node: Node, { files, references, selections }: Variables): readonly Origin[] {
+  const file = files.find(({ span }) => span.source === setting.source);
+  const path = file === undefined ? [] : syntaxAt(file, setting.start);
+  const terms = new Set(path.flatMap((each) => (each.kind === "narrowing" ? (each.selector?.terms ?? []) : [])));
+  // An amendment and the override that it changes have the same terms, but only those of one are evaluated.
+  const selects = ({ text }: WordSyntax): boolean =>
+    [...selections].some(
+      ([term, { nodes }]) =>
+        term.kind === "word" && term.text === text && nodes.some(({ draft }) => draft.node === node),
+    );
+  const origins: Origin[] = [];
+  for (const term of terms) {
+    if (!selects(term)) continue;
+    if (term.label !== undefined) {
+      const key = term.label.key.text;
+      const span = node.settings.get(key)?.span ?? node.entry ?? node.span;
+      origins.push({ kind: "derived", how: `selected by the ${key} of ${node.name}`, from: [span] });
+    }
+    const name = references.find(({ kind, span }) => kind === "group" && isWithin(span, term.span))?.target;
+    const group = name && declarationAround(name, files);
+    if (group?.kind === "group") for (const inner of group.selector?.terms ?? []) terms.add(inner);
+  }
+  return origins;
 }
 
 export function pathsOf(cluster: CheckedCluster, node: Node): string[] {

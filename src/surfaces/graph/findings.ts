@@ -60,8 +60,16 @@ function subjectOf(
   const client = cluster.clients.find((each) => declaration !== undefined && isWithin(each.span, declaration));
   if (client !== undefined) return { role, client, nodes: undefined };
   if (named.size > 0) return { role, nodes: named };
-  const nodes = cluster.nodes.filter((node) => declaration !== undefined && isWithin(node.span, declaration));
+  const nodes = cluster.nodes.filter((node) =>
+    declaration === undefined ? isInEntry(span, node) : isWithin(node.span, declaration),
+  );
   return { role, nodes: nodes.length === 0 ? undefined : new Set(nodes) };
+}
+
+/** Whether a span is the key, the address or a label of a node in a JSON file. */
+function isInEntry(span: Span, { entry, address, settings }: Node): boolean {
+  const own = [entry, address?.span, ...Array.from(settings.values(), (label) => label.span)];
+  return own.some((each) => each !== undefined && overlap(each, span));
 }
 
 /** The nodes that a diagnostic's data names, if any. */

@@ -32,6 +32,8 @@ export interface Cursor extends Surroundings {
   readonly steps: readonly Step[];
   /** The function whose parentheses are around the cursor, such as `secret`. */
   readonly callee: string | undefined;
+  /** `rack`, if the cursor is in a term such as `rack = a`. */
+  readonly labelKey: string | undefined;
   /** The word that the cursor touches, or an empty span at the cursor. */
   readonly word: Span;
   /** The tokens after the word on the same line. */
@@ -73,6 +75,7 @@ export function analyzeCursor(position: FilePosition): Cursor {
     startsLine: previous === undefined || lineBreak.test(source.text.slice(endOf(previous), word.start)),
     steps: stepsTo(enclosing),
     callee: parent?.kind === "call" ? parent.callee.text : undefined,
+    labelKey: parent?.kind === "label" ? parent.key.text : undefined,
     word,
     following,
     string,

@@ -12,6 +12,7 @@ import { sortDiagnostics } from "../../compiler/diagnostics/sort.ts";
 import type { Session } from "./session.ts";
 import { uriOf } from "./documents.ts";
 import { codePageUri } from "./virtual-documents.ts";
+import { atJsonCall } from "../../compiler/link/values/json-diagnostics.ts";
 
 const severities: Readonly<Record<Severity, DiagnosticSeverity>> = {
   error: DiagnosticSeverity.Error,
@@ -55,7 +56,9 @@ export function openDiagnostics(session: Session): ReadonlyMap<string, readonly 
       isExcluded ? analysis.settings.diagnostics : analysis.diagnostics,
     ),
   );
-  const byFile = groupBy(all, ({ span }) => uriOf(span.source.uri));
+  // A JSON file is rarely open, so its problems are also shown at the call that reads it.
+  const atCalls = all.filter(({ span }) => span.source.readBy !== undefined).map(atJsonCall);
+  const byFile = groupBy([...all, ...atCalls], ({ span }) => uriOf(span.source.uri));
   return new Map([...byFile].map(([uri, own]) => [uri, own.map((each) => editorDiagnostic(each, session))]));
 }
 

@@ -9,6 +9,7 @@ import { createResolver } from "../../compiler/link/values/resolve.ts";
 import type { Node } from "../../compiler/model/cluster.ts";
 import type { ValueSyntax } from "../../compiler/syntax/syntax.ts";
 import { memoize } from "../../support/memoize.ts";
+import { shownLabel } from "./labels.ts";
 
 /** The linker's own resolver isn't used, because it would add its findings to the analysis. */
 export const resolverOf = memoize(({ files, includes, amendments, targets, host, cluster }: Analysis) => {
@@ -27,14 +28,18 @@ function viewOf(node: Node): NodeView {
     name: node.name,
     keys: () => [],
     lookUp: (key) => nodeValue(node, key),
-    itemsOf: (key) => node.settings.get(key)?.items,
+    itemsOf(key) {
+      const label = node.settings.get(key);
+      return label?.text === nodeValue(node, key) ? label?.items : undefined;
+    },
   };
 }
 
-/** The value of `${node.KEY}`. */
+/** The value of `${node.KEY}`, with passwords masked. */
 export function nodeValue(node: Node, key: string): string | undefined {
   if (key === "name") return node.name;
   if (key === "address") return node.address?.text;
   if (key === "os") return node.platform.name;
-  return node.settings.get(key)?.text;
+  const label = node.settings.get(key);
+  return label && shownLabel(node, label);
 }

@@ -11,6 +11,8 @@ export type Expected =
   | "framework"
   | "product"
   | "selector"
+  | "label-key"
+  | "label-value"
   | "address"
   | "key"
   | "inherited-key"
@@ -29,6 +31,7 @@ export function findExpected(
   const expectsOperand = [Opener, Comma, Separator, Clause].some((type) => isOf(previous, type));
   const isAddress = "addresses" in parent && parent.addresses.some((address) => address === item);
   if (isAddress && expectsOperand) return "address";
+  if (parent.kind === "node" && item !== undefined && parent.data === item) return "address";
   switch (parent.kind) {
     case "file":
     case "unknown-declaration":
@@ -37,6 +40,8 @@ export function findExpected(
       return parent.path === undefined || parent.path === item ? "path" : "nothing";
     case "selector":
       return expectsOperand ? "selector" : "clause";
+    case "label":
+      return parent.key === item ? "label-key" : "label-value";
     case "setting":
     case "section":
       if (parent.key === item) return "key";
@@ -72,7 +77,8 @@ export function listNextClauses(owner: Syntax, offset: number): readonly string[
   const hasOnlyName = writtenParts.length === 1;
   switch (owner.kind) {
     case "node":
-      return hasOnlyName ? ["at"] : [];
+      if (hasOnlyName) return ["at", "from"];
+      return last !== undefined && last === owner.data ? ["at"] : [];
     case "ensemble":
       return hasOnlyName ? ["on"] : [];
     case "masters":

@@ -5,7 +5,7 @@ import { originsOf } from "../explain/why.ts";
 import { firstOfEach } from "../../support/group-by.ts";
 import type { Origin } from "../../compiler/model/cluster.ts";
 import { lineAt as textOfLine, position } from "../../compiler/text/line-column.ts";
-import type { Span } from "../../compiler/text/source.ts";
+import { spanText, type Span } from "../../compiler/text/source.ts";
 import { hidden } from "./node-files.ts";
 import type { Session } from "./session.ts";
 import { parseVirtualUri } from "./virtual-documents.ts";
@@ -65,10 +65,15 @@ export function originCard({ origins, ofFile }: GeneratedLine): string {
   return [about, ...ofFile.map(originText)].join("\n\n");
 }
 
+const maxJsonLine = 200;
+
 function originText(origin: Origin): string {
   const written = sourceSpansOf(origin).map((span) => {
-    const text = maskPasswords(textOfLine(span.source, position(span.source, span.start).line).trim());
-    return `${codeSpan(formatPosition(span))}\n\n${codeBlock(text, "mesos")}`;
+    const line = textOfLine(span.source, position(span.source, span.start).line).trim();
+    const isJson = span.source.readBy !== undefined;
+    // A generated JSON file can be a single line.
+    const text = maskPasswords(isJson && line.length > maxJsonLine ? spanText(span) : line);
+    return `${codeSpan(formatPosition(span))}\n\n${codeBlock(text, isJson ? "json" : "mesos")}`;
   });
   return [...(origin.kind === "written" ? [] : [prose(summarizeOrigin(origin))]), ...written].join("\n\n");
 }

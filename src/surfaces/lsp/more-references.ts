@@ -1,4 +1,5 @@
-// The references that linking doesn't record: a client's user, the keys of an address map, and selectors that amendments remove.
+// The references that linking doesn't record: a client's user, the keys of an address map, the labels in selectors, and
+// selectors that amendments remove.
 //
 // An amendment changes a declaration of an included file. If that file has `ensemble main on z*`, and this one has `amend
 // ensemble main on z1`, the compiler only links the merged declaration. It never evaluates the term `z*`, but a rename has to
@@ -7,24 +8,55 @@ import type { Analysis } from "../../compiler/analysis.ts";
 import { applyAmendments } from "../../compiler/link/amend/amendments.ts";
 import { expandPattern } from "../../compiler/link/names/patterns.ts";
 import { withoutQuotes, type Reference } from "../../compiler/link/names/findings.ts";
-import type { DeclarationSyntax, MapSyntax, Syntax, ValueSyntax, WordSyntax } from "../../compiler/syntax/syntax.ts";
+import type {
+  DeclarationSyntax,
+  LabelSyntax,
+  MapSyntax,
+  Syntax,
+  ValueSyntax,
+  WordSyntax,
+} from "../../compiler/syntax/syntax.ts";
 import { visit } from "../../compiler/syntax/walk.ts";
 import { spanText, type Span } from "../../compiler/text/source.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { memoize } from "../../support/memoize.ts";
 import { historyOf, itemsIn } from "./amended-items.ts";
+import { languageSetting } from "../../compiler/link/values/language-settings.ts";
+import { spanKey } from "../../compiler/model/spans.ts";
 
 export interface NameUse extends Omit<Reference, "kind"> {
   readonly kind: Reference["kind"] | "user";
 }
 
 /** Every use of a name, with the declaration that it refers to: those that linking has recorded, and those that it hasn't. */
-export const usesIn = memoize((analysis: Analysis): readonly NameUse[] => [
-  ...analysis.references,
-  ...userReferences(analysis),
-  ...addressKeys(analysis),
-  ...unlinkedGroups(analysis),
-]);
+export const usesIn = memoize((analysis: Analysis): readonly NameUse[] => {
+  const labels = labelsIn(analysis);
+  // `rack = a` selects nodes, but isn't a use of their names.
+  const terms = new Set(labels.map(({ span }) => spanKey(withoutQuotes(span))));
+  return [
+    ...analysis.references.filter(({ kind, span }) => kind !== "node" || !terms.has(spanKey(span))),
+    ...userReferences(analysis),
+    ...addressKeys(analysis),
+    ...labelReferences(labels, analysis),
+    ...unlinkedGroups(analysis),
+  ];
+});
+
+function labelsIn({ files }: Analysis): readonly LabelSyntax[] {
+  const labels: LabelSyntax[] = [];
+  for (const file of files) visit(file, (syntax) => syntax.kind === "label" && labels.push(syntax));
+  return labels;
+}
+
+/** The key of `on rack = a` refers to `rack` in the block of every node, whatever its value. */
+function labelReferences(labels: readonly LabelSyntax[], analysis: Analysis): readonly NameUse[] {
+  const items = writtenDeclarations(analysis).flatMap((each) => (each.kind === "node" ? itemsIn(each) : []));
+  const written = items.flatMap((item) => (item.kind === "setting" ? item.key : []));
+  const keys = groupBy(written, ({ text }) => (languageSetting(text, "node") === undefined ? text : undefined));
+  return labels.flatMap(({ key: { text, span } }) =>
+    (keys.get(text) ?? []).map((key): NameUse => ({ kind: "setting", span, target: key.span })),
+  );
+}
 
 /** The declarations as they are in the files, with each `amend` and `drop` as a declaration of its own. */
 export function writtenDeclarations({ files }: Analysis): readonly DeclarationSyntax[] {
@@ -92,7 +124,8 @@ export const unlinkedTerms = memoize((analysis: Analysis): readonly WordSyntax[]
   for (const declaration of writtenDeclarations(analysis).filter((each) => analysis.amendments.has(each))) {
     visit(declaration, (syntax) => {
       if (syntax.kind !== "selector") return;
-      for (const term of [...syntax.terms, ...syntax.except]) if (!analysis.selections.has(term)) terms.push(term);
+      for (const term of [...syntax.terms, ...syntax.except])
+        if (term.label === undefined && !analysis.selections.has(term)) terms.push(term);
     });
   }
   return terms;

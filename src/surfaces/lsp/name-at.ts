@@ -132,8 +132,14 @@ export function termMatcher(term: string): (name: string) => boolean {
   return (name) => names.has(name) || globs.some((glob) => glob(name));
 }
 
+/** The nodes that a pattern declares or, as in `amend node a3`, selects from data. */
 export function declaredNodes(cluster: Cluster, pattern: Span): readonly Node[] {
-  return nodesByPattern(cluster).get(spanKey(pattern)) ?? [];
+  return nodesByPattern(cluster).get(spanKey(pattern)) ?? nodesFromData(cluster, spanText(pattern));
+}
+
+export function nodesFromData({ nodes }: Cluster, term: string): readonly Node[] {
+  const matches = termMatcher(term);
+  return nodes.filter(({ name, entry }) => entry !== undefined && matches(name));
 }
 
 const nodesByPattern = memoize(({ nodes }: Cluster) => groupBy(nodes, ({ span }) => spanKey(span)));

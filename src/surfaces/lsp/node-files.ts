@@ -14,6 +14,7 @@ import type { NodeFile } from "./commands.ts";
 import type { Session } from "./session.ts";
 import { nodeFileUri, parseVirtualUri } from "./virtual-documents.ts";
 import { maskPasswordsInFile } from "../../support/plain-passwords.ts";
+import { nodesFromData } from "./name-at.ts";
 
 /** Shown instead of a file with a secret. */
 export const hidden = "This file contains a secret and is not shown.";
@@ -27,12 +28,15 @@ export interface GeneratedFile extends Pick<TreeFile, "path" | "kind" | "owner">
 /** The nodes that a list covers, with their members if it is the list of a role. An empty `node` selects all nodes. */
 export function listedNodes(
   { node, role }: Pick<NodeFile, "node" | "role">,
-  { nodes, roles }: Cluster,
+  cluster: Cluster,
 ): readonly { readonly node: Node; readonly member?: Member }[] {
+  const { nodes, roles } = cluster;
   const members = roles.find((each) => roleTitle(each) === role)?.members ?? [];
   const all =
     role === "" ? nodes.map((each) => ({ node: each })) : members.map((member) => ({ node: member.node, member }));
-  return all.filter(({ node: { name, span } }) => node === "" || name === node || spanText(span) === node);
+  const found = all.filter(({ node: { name, span } }) => node === "" || name === node || spanText(span) === node);
+  // The pattern of `amend node a[1..3]` isn't that of the declaration.
+  return found.length > 0 || role !== "" ? found : nodesFromData(cluster, node).map((each) => ({ node: each }));
 }
 
 /** While the cluster has errors, the nodes are those of its last valid version. `count` doesn't generate the files' contents. */

@@ -35,6 +35,7 @@ export function symbolOf(declaration: DeclarationSyntax): DocumentSymbol | undef
 }
 
 function detailOf(declaration: DeclarationSyntax): string {
+  if (declaration.kind === "node" && declaration.data !== undefined) return `from ${firstLine(declaration.data.span)}`;
   if ("addresses" in declaration && declaration.addresses.length > 0) {
     return `at ${declaration.addresses.map(({ span }) => spanText(span)).join(", ")}`;
   }

@@ -27,7 +27,10 @@ export interface RenamedNodes {
 export function renameNodes(declared: Span, text: string, analysis: Analysis): RenamedNodes {
   const pattern = { before: spanText(declared), after: text };
   const of = new Map(pairs(pattern.before, text));
-  const written = writtenDeclarations(analysis).flatMap((each) => (each.kind === "node" ? (each.pattern ?? []) : []));
+  // The pattern before `from` selects entries of a JSON file, whose names stay.
+  const written = writtenDeclarations(analysis).flatMap((each) =>
+    each.kind === "node" && each.data === undefined ? (each.pattern ?? []) : [],
+  );
   const everyName = [...new Set(written.flatMap((each) => (isGlob(each.text) ? [] : namesIn(each.text))))];
   // A renamed glob must select the same nodes among `all`. For declarations and unlinked terms, `all` includes dropped nodes.
   const declaredNames: NewNames = { pattern, of, all: everyName };

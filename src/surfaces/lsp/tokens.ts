@@ -1,5 +1,5 @@
 // Computes semantic tokens for syntax highlighting.
-import { Clause, endOf, isOf, tokenize } from "../../../grammar/tokens.ts";
+import { Clause, endOf, From, isOf, tokenize } from "../../../grammar/tokens.ts";
 import type { FileSyntax, Syntax } from "../../compiler/syntax/syntax.ts";
 import { namedChildren, visit } from "../../compiler/syntax/walk.ts";
 import { partOf, spanText, type Span } from "../../compiler/text/source.ts";
@@ -37,6 +37,7 @@ const uses: Readonly<Record<string, TokenType>> = {
   "client.addresses": "number",
   "selector.terms": "class",
   "selector.except": "class",
+  "label.key": "property",
   "section.key": "namespace",
   "setting.key": "property",
   "removal.key": "property",
@@ -65,7 +66,7 @@ export function semanticTokensOf(file: FileSyntax, from = 0, to = file.span.end)
     if (declaration.kind !== "unknown-declaration") add(keywordAt(declaration), "keyword");
     visit(declaration, (syntax) => {
       for (const [field, word] of namedChildren(syntax)) {
-        if (word.kind !== "word") continue;
+        if (word.kind !== "word" || word.label !== undefined) continue;
         const name = `${syntax.kind}.${field}`;
         const value = /^-?\d/.test(word.text) ? "number" : "enumMember";
         add(
@@ -86,13 +87,16 @@ export function semanticTokensOf(file: FileSyntax, from = 0, to = file.span.end)
   return found.flatMap(byLine).sort((left, right) => left.span.start - right.span.start);
 }
 
-/** The keywords `on`, `at`, `as` and `except`, which precede a block. */
+/** The keywords `from`, `on`, `at`, `as` and `except`, which precede a block. */
 function clausesOf(syntax: Syntax): readonly Span[] {
   if (!("selector" in syntax) && !("addresses" in syntax)) return [];
   const { source, start, end } = syntax.span;
   const block = "block" in syntax ? syntax.block : undefined;
   const { tokens } = tokenize(source.text.slice(start, block?.span.start ?? end));
-  const clauses = tokens.filter((token) => isOf(token, Clause));
+  // Except before the data of a node, `from` is an ordinary name.
+  const data = syntax.kind === "node" ? syntax.data : undefined;
+  const from = data && tokens.findLast((token) => isOf(token, From) && start + token.startOffset <= data.span.start);
+  const clauses = tokens.filter((token) => token === from || isOf(token, Clause));
   return clauses.map((token) => partOf(syntax.span, token.startOffset, endOf(token)));
 }
 

@@ -101,11 +101,12 @@ function nodes(patterns: readonly string[]): Missing {
   return { kind: "node", lines: patterns.map((pattern) => `node ${pattern} at `) };
 }
 
-/** A new node is of no use after `except`, or in an override, which selects among the nodes of its role. */
+/** A new node is of no use after `except`, for a label, for the pattern before `from`, or in an override, which selects among the nodes of its role. */
 function addsNodes({ span }: Diagnostic, { file }: AnalyzedFile): boolean {
   return !syntaxAt(file, span.start).some(
     (each) =>
-      each.kind === "narrowing" || (each.kind === "selector" && each.except.some((term) => isWithin(span, term.span))),
+      ["narrowing", "label", "node"].includes(each.kind) ||
+      (each.kind === "selector" && each.except.some((term) => isWithin(span, term.span))),
   );
 }
 

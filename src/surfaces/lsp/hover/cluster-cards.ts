@@ -18,6 +18,9 @@ import { roleTitle } from "../../../compiler/model/role-title.ts";
 import { maskPasswords } from "../../../support/plain-passwords.ts";
 import { backupGroups } from "../../explain/backup-groups.ts";
 import { codeSpan, prose, tableCell } from "../../../support/markdown.ts";
+import { formatPosition } from "../../../compiler/generate/describe-origin.ts";
+import { collapseRanges } from "../../../compiler/link/names/collapse-ranges.ts";
+import { shownLabel } from "../labels.ts";
 
 /** Markdown, and the span that it describes. */
 export interface HoverText {
@@ -31,6 +34,8 @@ export function paragraphs(...parts: readonly (string | undefined)[]): string {
 }
 
 const maxRows = 10;
+const maxRanges = 40;
+const maxLabels = 30;
 
 export function clusterCard(cluster: Cluster): string {
   const rows = cluster.roles.map((role) => [
@@ -67,11 +72,16 @@ export function clientCard({ name, product, version, addresses, zk, uses }: Clie
 export function nodesCard(title: string, nodes: readonly Node[], cluster: Cluster): string {
   const [only] = nodes;
   if (only !== undefined && nodes.length === 1) return nodeCard(only, cluster);
+  // The table has only the first nodes.
+  const ranges = nodes.length > maxRows ? collapseRanges(nodes.map(({ name }) => [name])) : [];
   const rows = nodes.map((node) => [node.name, node.address?.text ?? "–", rolesOf(node, cluster)]);
-  return [
+  const names = ranges.flat().filter((range) => range !== title);
+  const listed = [...names.slice(0, maxRanges).map(codeSpan), ...(names.length > maxRanges ? ["…"] : [])];
+  return paragraphs(
     `**${codeSpan(title)}** · ${pluralize(nodes.length, "node")}`,
+    listed.join(", "),
     table(["node", "address", "roles"], rows),
-  ].join("\n\n");
+  );
 }
 
 function nodeCard(node: Node, cluster: Cluster): string {
@@ -81,10 +91,15 @@ function nodeCard(node: Node, cluster: Cluster): string {
     `${member.role.target.title} ${member.release}`,
     portsText(member),
   ]);
-  const own = [...node.settings.values()].map(({ key, text }) => `${codeSpan(key)} ${prose(text)}`).join(", ");
+  const labels = [...node.settings.values()].slice(0, maxLabels);
+  const shown = labels.map(
+    (label) => `${codeSpan(label.key)} ${prose(shownLabel(node, label).slice(0, maxCharacters))}`,
+  );
+  const own = [...shown, ...(node.settings.size > maxLabels ? ["…"] : [])].join(", ");
   return [
     `**${codeSpan(node.name)}**${address} · ${node.platform.title}`,
     ...(own === "" ? [] : [own]),
+    ...(node.entry === undefined ? [] : [`from ${codeSpan(formatPosition(node.entry))}`]),
     rows.length === 0 ? "no roles" : table(["role", "daemon", "ports"], rows),
   ].join("\n\n");
 }

@@ -27,6 +27,7 @@ import { declaredNodes, namesIn, referencesAt, selectedNodes, termMatcher } from
 import type { FilePosition } from "../session.ts";
 import { maskPasswords } from "../../../support/plain-passwords.ts";
 import { codeBlock, codeSpan, prose } from "../../../support/markdown.ts";
+import { labelTermIn } from "../labels.ts";
 
 const maxListed = 10;
 const surroundingQuotes = /^"|"$/g;
@@ -35,6 +36,8 @@ export function hoverName(position: FilePosition, context: BlockContext): HoverT
   const { declaration, path, leaf } = context;
   const { analysis, offset, source } = position;
   const { cluster } = analysis;
+  const term = labelTermIn(path);
+  if (term !== undefined) return hoverSelectorTerm(position, term);
   if (leaf.kind === "word" && path.at(-2)?.kind === "selector") return hoverSelectorTerm(position, leaf);
   if (declaration.kind === "node" && leaf === declaration.pattern && cluster !== undefined)
     return { text: nodesCard(leaf.text, declaredNodes(cluster, leaf.span), cluster), span: leaf.span };
@@ -51,7 +54,8 @@ export function hoverName(position: FilePosition, context: BlockContext): HoverT
 
 function hoverSelectorTerm({ analysis }: FilePosition, term: WordSyntax): HoverText | undefined {
   const nodes = selectedNodes(analysis, term);
-  if (nodes.length === 0 || analysis.cluster === undefined) return hoverPattern(term.text, term.span, "names");
+  if (nodes.length === 0 || analysis.cluster === undefined)
+    return term.label === undefined ? hoverPattern(term.text, term.span, "names") : undefined;
   return { text: nodesCard(term.text, nodes, analysis.cluster), span: term.span };
 }
 

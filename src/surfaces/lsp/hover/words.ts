@@ -4,10 +4,11 @@ import { isUnset } from "../../../compiler/syntax/literal-value.ts";
 import type { BlockContext } from "../block-context.ts";
 import type { FilePosition } from "../session.ts";
 import { canUnset } from "../suggest/values.ts";
-import { paragraphs, type HoverText } from "./cluster-cards.ts";
+import { nodesCard, paragraphs, type HoverText } from "./cluster-cards.ts";
 import { evaluatedText } from "./evaluated.ts";
 import { meaningOf } from "./meaning.ts";
 import { declarationDocs, wordDoc, type WordDoc } from "../../explain/language-docs.ts";
+import { declaredNodes } from "../name-at.ts";
 
 export function keywordCard({ form, summary }: Pick<WordDoc, "form" | "summary">): string {
   return `\`${form}\`\n\n${summary}`;
@@ -38,14 +39,20 @@ export function hoverWord(position: FilePosition, context: BlockContext): HoverT
 }
 
 /** The syntax tree has no nodes for these keywords. */
-function hoverClause({ source, offset, file }: FilePosition, path: readonly Syntax[]): HoverText | undefined {
+function hoverClause(
+  { source, offset, file, analysis: { cluster } }: FilePosition,
+  path: readonly Syntax[],
+): HoverText | undefined {
   const isText = path.some(({ kind }) => kind === "string" || kind === "let-reference");
   if (isText || file.comments.some(({ span }) => span.start <= offset && offset <= span.end)) return undefined;
   const before = /\w*$/.exec(source.text.slice(Math.max(0, offset - maxLength), offset))?.[0] ?? "";
   const word = before + (/^\w*/.exec(source.text.slice(offset, offset + maxLength))?.[0] ?? "");
   const doc = word === "drop" ? declarationDocs.drop : wordDoc(word);
   const start = offset - before.length;
-  return doc && { text: keywordCard(doc), span: { source, start, end: start + word.length } };
+  const leaf = path.at(-1);
+  const pattern = word === "from" && leaf?.kind === "node" ? leaf.pattern : undefined;
+  const nodes = cluster && pattern && nodesCard(pattern.text, declaredNodes(cluster, pattern.span), cluster);
+  return doc && { text: paragraphs(nodes, keywordCard(doc)), span: { source, start, end: start + word.length } };
 }
 
 /** Longer than any keyword. */

@@ -11,7 +11,7 @@ import { sortDiagnostics } from "../../../compiler/diagnostics/sort.ts";
 import { remediesOf } from "../../../compiler/diagnostics/advice.ts";
 import { helpOf } from "../../../compiler/diagnostics/describe.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
-import { lastBefore, type Source, type Span } from "../../../compiler/text/source.ts";
+import { inClusterFile, lastBefore, type Source, type Span } from "../../../compiler/text/source.ts";
 import { fixAll } from "../../../compiler/workspace/fix-all.ts";
 import { maxVerifications, verifyFix } from "../../../compiler/workspace/verify-fixes.ts";
 import { groupBy } from "../../../support/group-by.ts";
@@ -28,6 +28,7 @@ import { spanOf } from "../positions.ts";
 import { declareRequest } from "../request.ts";
 import { type AnalyzedFile, type Session, workspaceEdit } from "../session.ts";
 import { allowFix } from "../../../readers/import/allow-fix.ts";
+import { atJsonCall } from "../../../compiler/link/values/json-diagnostics.ts";
 
 /** Editors can run this action on save. */
 const fixAllKind = `${CodeActionKind.SourceFixAll}.mesosc`;
@@ -42,8 +43,8 @@ export const codeAction = declareRequest(
     if (found === undefined) return [];
     const all = sortDiagnostics(files.flatMap(({ analysis }) => analysis.diagnostics));
     const { start, end } = spanOf(found.source, params.range);
-    const ofFile = all.filter(({ span }) => span.source.uri === found.source.uri);
-    const here = ofFile.filter(({ span }) => span.start <= end && start <= span.end);
+    const ofFile = all.filter(({ span }) => inClusterFile(span).source.uri === found.source.uri);
+    const here = ofFile.filter(({ span }) => inClusterFile(span).start <= end && start <= inClusterFile(span).end);
     // An invalid mesosc.json may be meant to exclude this file.
     const hasValidSettings = files.every(({ analysis }) => analysis.settings.diagnostics.length === 0);
     // Editors also request actions after each cursor movement, which must stay cheap.
@@ -70,14 +71,14 @@ function quickFixes(
 ): readonly CodeAction[] {
   const actions = (fixed: readonly Diagnostic[], fix: Fix | undefined, isPreferred = false): CodeAction[] => {
     if (fix === undefined) return [];
-    const diagnostics = [...new Set(fixed)].map((each) => editorDiagnostic(each, session));
+    const diagnostics = [...new Set(fixed)].map((each) => editorDiagnostic(atJsonCall(each), session));
     const edit = workspaceEdit(fix.edits, session);
     const preference = isPreferred ? { isPreferred } : {};
     return [{ title: fix.title, kind: CodeActionKind.QuickFix, diagnostics, ...preference, edit }];
   };
   const files = session.analyzedFiles(file.source.uri);
   const candidates = here.flatMap((diagnostic) =>
-    [diagnostic.fix, diagnostic.otherFix, ...editorFixes(diagnostic, files), useSecret(diagnostic, files)]
+    [diagnostic.fix, diagnostic.otherFix, ...editorFixes(diagnostic, files)]
       .filter((fix) => fix !== undefined)
       .map((fix) => ({ diagnostic, fix })),
   );
@@ -97,7 +98,7 @@ function quickFixes(
   const pages = [...explained].map(([code, same]): CodeAction => ({
     title: `Explain ${code}`,
     kind: CodeActionKind.QuickFix,
-    diagnostics: same.map((each) => editorDiagnostic(each, session)),
+    diagnostics: same.map((each) => editorDiagnostic(atJsonCall(each), session)),
     command: { title: `Explain ${code}`, command: commandNames.explain, arguments: [code] },
   }));
   return [...fixes, ...ofKind(here, all, file, session), ...suppressions, ...pages];
@@ -127,7 +128,7 @@ function editorFixes(diagnostic: Diagnostic, files: readonly AnalyzedFile[]): re
   const own = files.find(({ analysis }) => analysis.diagnostics.includes(diagnostic));
   if (own === undefined) return [];
   const { analysis, file } = own;
-  const declaration = lastBefore(diagnostic.span.start, file.declarations);
+  const declaration = lastBefore(inClusterFile(diagnostic.span).start, file.declarations);
   const role = incompleteCodes.includes(diagnostic.code.code) ? roleOf(analysis, declaration) : undefined;
   const missing = role === undefined ? [] : proposeSettings(role);
   const required =
@@ -136,13 +137,19 @@ function editorFixes(diagnostic: Diagnostic, files: readonly AnalyzedFile[]): re
   const remedies = remediesOf(helpOf(diagnostic));
   // If there is only one remedy, the check's own fix is that remedy.
   const alternatives = diagnostic.fix !== undefined && remedies.length === 1 ? [] : remedies;
-  return [
+  const settings = [
     required && { ...required, title: `Add required ${missing.length === 1 ? "setting" : "settings"} ${keys}` },
     ...alternatives.map((remedy) => fixFor(remedy, analysis, declaration)),
+  ];
+  // The other fixes edit the text at the diagnostic, and a JSON file is usually generated.
+  if (diagnostic.span.source.readBy !== undefined) return settings;
+  return [
+    ...settings,
     removalFix(diagnostic, file),
     removeUnused(diagnostic, files),
     declareVariable(diagnostic, own),
     ...declareMissing(diagnostic, own, files.length > 1),
+    useSecret(diagnostic, files),
   ];
 }
 

@@ -28,20 +28,22 @@ import { declareRequest } from "../request.ts";
 import type { FilePosition } from "../session.ts";
 import { suggestProducts } from "../suggest/clients.ts";
 import { suggestKinds, suggestSelector } from "../suggest/declared-names.ts";
-import { fitClauses, fitDeclarations, fitInPlace, fitKeys, fitMapKeys, withSpace } from "../suggest/fit.ts";
+import { fitClauses, fitDeclarations, fitInPlace, fitKeys, fitMapKeys, labelOnly, withSpace } from "../suggest/fit.ts";
 import { suggestMapKeys } from "../suggest/nested-values.ts";
 import { suggestKeys } from "../suggest/keys.ts";
 import { documentSectionKey, suggestSectionKeys } from "../suggest/section-keys.ts";
 import { suggestStarters } from "../suggest/starters.ts";
 import { suggestIncludes, suggestInString } from "../suggest/strings.ts";
 import { findCursorOption } from "../suggest/cursor-option.ts";
-import { suggestAddresses, suggestValues } from "../suggest/values.ts";
+import { suggestAddresses, suggestLets, suggestValues } from "../suggest/values.ts";
 import { codes } from "../../explain/codes.generated.ts";
 import { codeSummary } from "../hover/code-card.ts";
 import { titleOf } from "../../../compiler/link/amend/heads.ts";
 import { keyOf } from "../../../compiler/link/amend/merge.ts";
 import { includedBy } from "../../../compiler/link/includes.ts";
 import { declarationDocs, wordDoc } from "../../explain/language-docs.ts";
+import { plainText, type Datum } from "../../../compiler/catalog/datum.ts";
+import { candidateNodes, suggestLabelKeys, suggestLabelValues } from "../suggest/labels.ts";
 
 export const completion = declareRequest(
   CompletionRequest.type,
@@ -110,6 +112,10 @@ function complete(position: FilePosition): Completions {
       return fitInPlace(suggestProducts(position), cursor);
     case "selector":
       return fitInPlace(suggestSelector(position, cursor), cursor);
+    case "label-key":
+      return { suggestions: suggestLabelKeys(candidateNodes(position, cursor), () => true).map(labelOnly), span };
+    case "label-value":
+      return fitInPlace([...suggestLabelValues(position, cursor), ...suggestLets(position, cursor, isScalar)], cursor);
     case "address":
       return fitInPlace(suggestAddresses(position, cursor), cursor);
     case "key": {
@@ -138,9 +144,14 @@ function complete(position: FilePosition): Completions {
   }
 }
 
+function isScalar(value: Datum): boolean {
+  return plainText(value) !== undefined;
+}
+
 const clauseDetails: Readonly<Record<string, string>> = {
   on: "the nodes to run on",
   at: "the nodes' addresses",
+  from: "a JSON file with the nodes",
   as: "a name, to run the framework more than once",
   except: "nodes to exclude",
 };

@@ -1,9 +1,9 @@
-// `textDocument/definition`: goes to declarations, included files, JSON keys and custom targets, or from a generated line to its origin.
+// `textDocument/definition`: goes to declarations, included files, JSON keys and entries, and custom targets, or from a generated line to its origin.
 import { DefinitionRequest, type Location } from "vscode-languageserver";
 import { firstOfEach } from "../../../support/group-by.ts";
 import { lineAt, spansOf } from "../generated-lines.ts";
 import { linksIn } from "../links.ts";
-import { isAt, namedAt } from "../name-at.ts";
+import { declaredNodes, isAt, isLabel, namedAt, selectedNodes, termMatcher, type Named } from "../name-at.ts";
 import { listedFiles } from "../node-files.ts";
 import { declareRequest } from "../request.ts";
 import type { FilePosition, Session } from "../session.ts";
@@ -16,6 +16,8 @@ import type { BlockItemSyntax } from "../../../compiler/syntax/syntax.ts";
 import { syntaxAt } from "../../../compiler/syntax/walk.ts";
 import { lastBefore, partOf, spanText, type Span } from "../../../compiler/text/source.ts";
 import { changedBy, counterparts, isBlockItem } from "../amended-items.ts";
+import { scopeAt } from "../block-context.ts";
+import { interpolatedKeyIn, labelTermIn } from "../labels.ts";
 
 export const definition = declareRequest(
   DefinitionRequest.type,
@@ -35,8 +37,10 @@ export const definition = declareRequest(
 function definitionsAt(found: FilePosition, session: Session): readonly Location[] {
   const { source, offset } = found;
   const originals = originalsAt(found);
-  if (originals.length > 0) return originals.map((span) => session.location(span));
   const named = namedAt(found);
+  const entries = [...new Set(nodeEntriesAt(found, named))].slice(0, maxEntries);
+  if (entries.length > 0) return entries.map((span) => session.location(span));
+  if (originals.length > 0) return originals.map((span) => session.location(span));
   // The name of a custom framework leads to its target.
   const target = targetAt(found);
   if (target.length > 0) return target.map(startOf);
@@ -47,6 +51,35 @@ function definitionsAt(found: FilePosition, session: Session): readonly Location
     isAt({ source, start: span.start - 1, end: span.end + 1 }, source, offset),
   );
   return (link?.targets ?? []).map(startOf);
+}
+
+const maxEntries = 100;
+
+/** The entries of the nodes from data that the cursor selects, and the declarations of the others. For a label, its values. */
+function nodeEntriesAt(position: FilePosition, named: Named | undefined): readonly Span[] {
+  const { analysis, file, offset } = position;
+  const path = syntaxAt(file, offset);
+  const term = labelTermIn(path);
+  if (term?.label !== undefined) {
+    const key = term.label.key.text;
+    return selectedNodes(analysis, term).map(({ entry, settings, span }) => entry ?? settings.get(key)?.span ?? span);
+  }
+  const key = interpolatedKeyIn(path);
+  if (key !== undefined) {
+    const { nodes } = scopeAt(position);
+    if (nodes.every(({ entry }) => entry === undefined)) return [];
+    return nodes.flatMap(({ settings, address, entry }) => {
+      if (key === "address") return address?.span ?? [];
+      return settings.get(key)?.span ?? (isLabel(key) && key !== "name" ? undefined : entry) ?? [];
+    });
+  }
+  if (named?.kind !== "node" || analysis.cluster === undefined) return [];
+  const isPattern = path.at(-2)?.kind === "node";
+  const matches = termMatcher(spanText(named.at));
+  const nodes = isPattern
+    ? declaredNodes(analysis.cluster, named.at)
+    : analysis.cluster.nodes.filter(({ name }) => matches(name));
+  return nodes.some(({ entry }) => entry !== undefined) ? nodes.map(({ entry, span }) => entry ?? span) : [];
 }
 
 /** On the head of an `amend` or `drop`, or on a key in its block, the declarations or items that it changes. */

@@ -10,9 +10,10 @@ import { isWithin, spanText, type Span } from "../../../compiler/text/source.ts"
 import { roleOf } from "../block-context.ts";
 import { originHints } from "../generated-lines.ts";
 import { quantityOf } from "../hover/meaning.ts";
-import { namesIn, selectedNodes } from "../name-at.ts";
+import { declaredNodes, namesIn, selectedNodes } from "../name-at.ts";
 import { rangeOf, spanOf } from "../positions.ts";
 import { declareRequest } from "../request.ts";
+import { isOpenEnded } from "../../../compiler/link/nodes/selectors.ts";
 
 export const inlayHint = declareRequest(
   InlayHintRequest.type,
@@ -36,7 +37,9 @@ function hintAfter(span: Span, label: string, tooltip?: string): InlayHint {
 function hintsOf(declaration: DeclarationSyntax, analysis: Analysis): readonly InlayHint[] {
   if (declaration.kind === "node" && declaration.pattern !== undefined) {
     const { text, span } = declaration.pattern;
-    const names = namesIn(text);
+    const { cluster } = analysis;
+    const names =
+      cluster !== undefined && isGlob(text) ? declaredNodes(cluster, span).map(({ name }) => name) : namesIn(text);
     return names.length > 1 ? [countHint(names, span)] : [];
   }
   if (declaration.kind === "group" && declaration.selector !== undefined) {
@@ -84,7 +87,7 @@ function unitHints(declaration: DeclarationSyntax, analysis: Analysis): readonly
 
 /** Whether the number of nodes is obvious from the selector. */
 function isPlain({ terms, except }: SelectorSyntax): boolean {
-  return except.length === 0 && terms.every(({ text }) => !isGlob(text) && (text.includes("[") || /\d$/.test(text)));
+  return except.length === 0 && terms.every((term) => !isOpenEnded(term) && /\[|\d$/.test(term.text));
 }
 
 /** `ids 1–3`, or a list if they aren't consecutive. They are in the order of the selector. */

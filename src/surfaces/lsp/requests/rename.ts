@@ -24,6 +24,10 @@ import { isLabel, namedAt, namesIn, sameSpan, type Named } from "../name-at.ts";
 import { renameNodes } from "../rename-nodes.ts";
 import { declareRequest } from "../request.ts";
 import { type FilePosition, isInherited, type Session, workspaceEdit } from "../session.ts";
+import { hasData } from "../../../compiler/link/amend/node-changes.ts";
+import { membersOf } from "../../../compiler/model/cluster.ts";
+import { syntaxAt } from "../../../compiler/syntax/walk.ts";
+import { interpolatedKeyIn, labelTermIn } from "../labels.ts";
 
 export const rename = declareRequest(
   RenameRequest.type,
@@ -60,7 +64,17 @@ function renameableAt(positions: readonly FilePosition[], session: Session): Nam
 }
 
 function renameable(position: FilePosition, session: Session): Named | undefined {
-  const named = withOriginalPatterns(namedAt(position), position.analysis);
+  const { analysis, file, offset } = position;
+  const named = withOriginalPatterns(namedAt(position), analysis);
+  const path = syntaxAt(file, offset);
+  const { label } = labelTermIn(path) ?? {};
+  if (label !== undefined && offset > label.key.span.end)
+    return reject("a label's value isn't a name, and can't be renamed");
+  rejectDataLabel(
+    named?.kind === "setting" ? spanText(named.at) : (label?.key.text ?? interpolatedKeyIn(path)),
+    analysis,
+  );
+  if (named?.kind === "node") for (const pattern of named.declarations) rejectDataNodes(pattern, analysis);
   if (named?.kind === "cluster" && !named.declarations.some((span) => sameSpan(span, named.at))) {
     return reject("`cluster.name` is a built-in name; rename the cluster where it is declared");
   }
@@ -83,6 +97,22 @@ function renameable(position: FilePosition, session: Session): Named | undefined
   }
   if (text === spanText(declared)) return named;
   return reject(`\`${text}\` is part of \`${spanText(declared)}\` (${lineOf(declared)}); rename that pattern`);
+}
+
+/** A JSON file is usually generated, so a rename never edits it. */
+function rejectDataLabel(key: string | undefined, { cluster }: Analysis): void {
+  if (key === undefined) return;
+  for (const { entry, settings } of cluster?.nodes ?? []) {
+    if (entry !== undefined && settings.get(key)?.span.source.uri === entry.source.uri)
+      reject(`\`${key}\` is a field in ${entry.source.name}, which a rename doesn't edit`);
+  }
+}
+
+function rejectDataNodes(pattern: Span, analysis: Analysis): void {
+  const declaration = declarationAround(pattern, analysis.files);
+  const data = declaration && historyOf(analysis, declaration).findLast(hasData)?.data;
+  if (data !== undefined)
+    reject(`the nodes get their names from the data in ${lineOf(data.span)}; rename them in the data`);
 }
 
 /** Nodes are renamed in their first declaration, whose pattern an amendment may have replaced. */
@@ -113,6 +143,7 @@ function nameRenaming(named: Named, name: string, session: Session): Renaming {
       visited.set(file.analysis, seen);
       const same = seen.has(key) ? undefined : namedAt({ ...file, offset: span.start });
       if (same?.kind !== named.kind) continue;
+      if (same.kind === "setting") for (const label of [spanText(span), name]) rejectDataLabel(label, file.analysis);
       for (const each of [...same.declarations, ...same.uses]) {
         seen.add(spanKey(each));
         edits.set(spanKey(each), {
@@ -140,6 +171,7 @@ function nodeRenaming({ declarations: [declared] }: Named, text: string, session
   const files = declared === undefined ? [] : session.analyzedFiles(declared.source.uri);
   if (declared === undefined || files.some(({ analysis }) => analysis.cluster === undefined))
     return reject("fix the errors in the cluster first");
+  for (const { analysis, source } of files) rejectDataNodes({ ...declared, source }, analysis);
   const pattern = spanText(declared);
   if ("problem" in expandPattern(pattern) || "problem" in expandPattern(text)) return reject("invalid pattern");
   const [before, after] = [namesIn(pattern).length, namesIn(text).length];
@@ -162,8 +194,10 @@ function nodeRenaming({ declarations: [declared] }: Named, text: string, session
   };
 }
 
-/** Rejects edits that add an error to any cluster, or that change the nodes of a role. */
+/** Rejects edits that add an error to any cluster, or that change the nodes of a role or their server IDs. */
 function verify({ edits, nodeNames }: Renaming, session: Session): void {
+  const json = edits.find(({ span }) => span.source.readBy !== undefined)?.span;
+  if (json !== undefined) reject(`the name is also in ${lineOf(json)}, which a rename doesn't edit`);
   const byFile = groupBy(edits, ({ span }) => session.identityOf(span.source.uri));
   const texts = new Map([...byFile].map(([identity, own]) => [identity, applyEdits(own[0].span.source, own)]));
   const clusterFiles = new Set([...texts.keys()].flatMap((identity) => session.project.clusterFilesWith(identity)));
@@ -174,13 +208,20 @@ function verify({ edits, nodeNames }: Renaming, session: Session): void {
     // A duplicate name explains the other errors.
     const error = errors.find(({ code }) => code.code === "duplicate-name") ?? errors[0];
     if (error !== undefined) reject(`this would cause an error${where}: ${describe(error).message}`);
-    if (nodeNames === undefined || before.valid === undefined) continue;
-    const changed = before.valid.roles.find(({ members }, index) => {
+    if (nodeNames === undefined) continue;
+    const changed = before.valid?.roles.find(({ members }, index) => {
       const names = members.map(({ node }) => nodeNames.get(before)?.get(node.name) ?? node.name);
       return names.join() !== after.cluster?.roles[index]?.members.map(({ node }) => node.name).join();
     });
     if (changed !== undefined) reject(`this would change the nodes of ${roleTitle(changed)}${where}`);
+    if (idsFromNames(before).join() !== idsFromNames(after).join())
+      reject(`this would change a server ID${where}; list the server in \`ids\` first`);
   }
+}
+
+function idsFromNames({ cluster }: Analysis): readonly (number | undefined)[] {
+  const ensembles = cluster?.ensembles.filter(({ hasIdsFromNames }) => hasIdsFromNames === true) ?? [];
+  return membersOf(ensembles).map(({ id }) => id);
 }
 
 function lineOf({ source, start }: Span): string {

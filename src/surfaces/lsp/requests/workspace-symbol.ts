@@ -1,11 +1,13 @@
 // `workspace/symbol`: searches the declarations of all clusters by name, or by the name of a node.
-import { WorkspaceSymbolRequest, type SymbolInformation } from "vscode-languageserver";
+import { SymbolKind, WorkspaceSymbolRequest, type SymbolInformation } from "vscode-languageserver";
 import { firstOfEach } from "../../../support/group-by.ts";
 import type { DeclarationSyntax } from "../../../compiler/syntax/syntax.ts";
 import { namesIn } from "../name-at.ts";
 import { symbolOf } from "../outline.ts";
 import { declareRequest } from "../request.ts";
 import { uriOf } from "../documents.ts";
+import type { Analysis } from "../../../compiler/analysis.ts";
+import type { Session } from "../session.ts";
 
 const maxSymbols = 500;
 
@@ -25,10 +27,31 @@ export const workspaceSymbol = declareRequest(
         }),
       ),
     );
+    const nodes =
+      wanted === ""
+        ? []
+        : session.project.allClusterFiles().flatMap(({ analysis }) => entriesOf(analysis, wanted, session));
     // A declaration that several clusters include is listed once.
-    return firstOfEach(found, ({ location }) => JSON.stringify(location)).slice(0, maxSymbols);
+    return firstOfEach([...found, ...nodes], ({ location }) => JSON.stringify(location)).slice(0, maxSymbols);
   },
 );
+
+/** The nodes from data, which have no declaration of their own. Shorter names come first, so that the limit keeps an exact match. */
+function entriesOf({ cluster }: Analysis, query: string, session: Session): SymbolInformation[] {
+  if (cluster === undefined) return [];
+  const found = cluster.nodes.flatMap(({ name, entry }) =>
+    entry && isSubsequence(query, name.toLowerCase()) ? { name, entry } : [],
+  );
+  return found
+    .sort((left, right) => left.name.length - right.name.length)
+    .slice(0, maxSymbols)
+    .map(({ name, entry }) => ({
+      name: `node ${name}`,
+      kind: SymbolKind.Object,
+      location: session.location(entry),
+      containerName: cluster.name,
+    }));
+}
 
 /** Fuzzy match: `master2` finds `node master[1..3]`. */
 function matches(declaration: DeclarationSyntax, name: string, query: string): boolean {

@@ -21,6 +21,8 @@ import { commentOn } from "../hover/comments.ts";
 import type { Datum } from "../../../compiler/catalog/datum.ts";
 import { maskPasswords } from "../../../support/plain-passwords.ts";
 import { syntaxAt, visit } from "../../../compiler/syntax/walk.ts";
+import { firstOfEach } from "../../../support/group-by.ts";
+import { suggestLabelKeys } from "./labels.ts";
 
 /** In larger clusters only patterns are suggested, not single nodes. */
 const maxNodes = 200;
@@ -47,11 +49,14 @@ export function suggestSelector(position: FilePosition, { declaration, narrowing
   const others = isExcept
     ? suggestTerms(position, declaration, (nodes) => nodes.every((node) => isInRole(node) && !selected.has(node)))
     : [];
-  const terms = [...useful, ...others.map((term) => ({ ...term, rank: 4 }))];
+  const terms = firstOfEach(
+    [...useful, ...others.map((term) => ({ ...term, rank: 4 }))],
+    ({ kind, label }) => `${kind} ${label}`,
+  );
   return terms.filter(({ label }) => !written.some(({ text }) => text === label));
 }
 
-/** Suggests groups, node patterns and nodes, without groups that would create a cycle. Unused patterns come first. */
+/** Suggests groups, node patterns, labels and nodes, without groups that would create a cycle. Unused patterns come first. */
 export function suggestTerms(
   { analysis }: FilePosition,
   declaration: DeclarationSyntax | undefined,
@@ -74,7 +79,9 @@ export function suggestTerms(
     return accepts(selected, "group") ? [{ kind: "group", label: declaration.name.text, detail }] : [];
   });
   const nodes = (cluster?.nodes ?? []).filter((node) => accepts([node], "node"));
-  return [...groups, ...patterns, ...(nodes.length > maxNodes ? [] : nodes.map(suggestNode))];
+  // Like a group, a label may also match nodes that have no effect here.
+  const labels = suggestLabelKeys(cluster?.nodes ?? [], (own) => accepts(own, "group"));
+  return [...groups, ...patterns, ...labels, ...(nodes.length > maxNodes ? [] : nodes.map(suggestNode))];
 }
 
 export function suggestNode({ name, address }: Node): Suggestion {
@@ -130,16 +137,6 @@ export function suggestEnsembles({ analysis }: FilePosition, path: string, stand
 
 export function declarationsOf({ files, includes, amendments }: Analysis): readonly DeclarationSyntax[] {
   return applyAmendments(files, includes, amendments).flatMap(({ declarations }) => declarations);
-}
-
-const maxSampled = 1000;
-
-/** Custom settings of nodes, such as `rack`, each with an example value. */
-export function nodeKeys({ cluster }: Analysis): ReadonlyMap<string, string> {
-  const keys = new Map<string, string>();
-  for (const { settings } of cluster?.nodes.slice(0, maxSampled) ?? [])
-    for (const { key, text } of settings.values()) if (!keys.has(key)) keys.set(key, text);
-  return keys;
 }
 
 /** The declaration's own name, and those of all variables (or groups) that refer to it directly or indirectly. */

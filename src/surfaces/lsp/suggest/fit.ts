@@ -94,7 +94,9 @@ export function fitInPlace(suggestions: Suggestions, { expected, word, following
   if (!isValue && isOf(next, LeftBrace)) return { suggestions, span: word };
   // A string, a list or a map is already the value, as in `dataDir = | "/a"`, and can't be replaced like a word.
   const isOther = [Text, LeftBracket, LeftBrace, LeftParenthesis].some((type) => isOf(next, type));
-  return (isValue || expected === "address") && isOther ? nothing : { suggestions, span: word };
+  return (isValue || expected === "address" || expected === "label-value") && isOther
+    ? nothing
+    : { suggestions, span: word };
 }
 
 /** Whether the word before this token is a key or a section. */

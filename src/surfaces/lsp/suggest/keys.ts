@@ -34,7 +34,7 @@ import { daemonCard } from "../hover/version-card.ts";
 import type { FilePosition } from "../session.ts";
 import { otherEntries } from "./nested-values.ts";
 import { listEnumValues } from "./language-values.ts";
-import { nodeKeys } from "./declared-names.ts";
+import { labelExamples } from "./labels.ts";
 import { sectionDocs } from "../../explain/language-docs.ts";
 import { defaultValue } from "../../explain/defaults.ts";
 import { codeSpan } from "../../../support/markdown.ts";
@@ -135,7 +135,7 @@ function keysOfBlock(position: FilePosition, { declaration, narrowing: outer }: 
   const options =
     active === undefined ? [] : [...optionSuggestions(active.target, active.version), narrowingBlock(position)];
   const others = options.filter(({ label }) => !ownNames.has(label));
-  const custom = at === "node" ? [...nodeKeys(analysis)] : [];
+  const custom = at === "node" ? [...labelExamples(analysis.cluster?.nodes)] : [];
   const ofNodes = custom.map(([label, text]) => ({
     ...suggestKey(label, `custom setting, for example ${text}`),
     rank: 0,

@@ -6,12 +6,14 @@ import type { Cursor, StringCursor } from "../cursor.ts";
 import type { FilePosition } from "../session.ts";
 import { scopeAt } from "../block-context.ts";
 import { pathOf } from "../documents.ts";
-import { letsOf, nodeKeys } from "./declared-names.ts";
+import { letsOf } from "./declared-names.ts";
 import { labelOnly } from "./fit.ts";
 import { suggestMapKeys } from "./nested-values.ts";
 import { takesSecret } from "./valid.ts";
 import { findCursorOption, findListSeparator } from "./cursor-option.ts";
 import { suggestWords } from "./values.ts";
+import { asValue } from "../../../compiler/link/nodes/label-selectors.ts";
+import { labelExamples, suggestLabelValues } from "./labels.ts";
 
 export function suggestInString(
   position: FilePosition,
@@ -58,6 +60,10 @@ export function suggestInString(
     return { suggestions: kinds, span: span(start, /^[a-z]*:?/) };
   }
   const whole = span(start, /^[^]*/);
+  if (cursor.expected === "label-value") {
+    const withoutQuotes = (value: string): string => asValue(value).replace(/^"|"$/g, "");
+    return { suggestions: suggestLabelValues(position, cursor, withoutQuotes), span: whole };
+  }
   if (cursor.expected === "map-key") {
     const keys = suggestMapKeys(position, cursor, findCursorOption(position, cursor)).map(labelOnly);
     return { suggestions: keys, span: whole };
@@ -97,7 +103,7 @@ function suggestPaths(position: FilePosition, cursor: Cursor): Suggestions {
     ["address", "the node's address"],
     ["os", "the node's operating system"],
   ]);
-  for (const [key, text] of nodeKeys(analysis)) {
+  for (const [key, text] of labelExamples(analysis.cluster?.nodes)) {
     // The nodes that a variable will be used for are unknown.
     if (declaration?.kind === "let" || nodes.every(({ settings }) => settings.has(key)))
       keys.set(key, `node setting, for example ${text}`);

@@ -145,7 +145,11 @@ function isRequiredInScope(position: FilePosition, option: Option | undefined): 
   return option !== undefined && scopeAt(position).members.some((member) => isRequired(option, member));
 }
 
-function suggestLets(position: FilePosition, { declaration }: Cursor, accepts: (value: Datum) => boolean): Suggestions {
+export function suggestLets(
+  position: FilePosition,
+  { declaration }: Cursor,
+  accepts: (value: Datum) => boolean,
+): Suggestions {
   return letsOf(position, declaration, accepts).map((each) => ({ ...each, label: `$${each.label}`, rank: ranks.let }));
 }
 

@@ -131,7 +131,7 @@ test.each([
 test.each([
   ["include |", ['"…"']],
   ["ensemble |", []],
-  ["node x |", ["at"]],
+  ["node x |", ["at", "from"]],
   ["agents |", ["on"]],
   ["group g |", []],
   ["cluster c |", []],

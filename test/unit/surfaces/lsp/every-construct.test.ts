@@ -117,7 +117,7 @@ const constructs: Readonly<Record<string, Construct>> = {
     why: "it selects nodes, and has no value",
   },
   node: {
-    parts: "node NAME addresses block",
+    parts: "node NAME data addresses block",
     completion: [["${|node.shelf}", "node.shelf"]],
     hover: [
       ["node m|[1..3]", "10.0.0.2"],
@@ -187,9 +187,10 @@ const constructs: Readonly<Record<string, Construct>> = {
     ],
     why: [["m1:firewall.nft", "10.7.0.0/24", "at |10.7.0.0"]],
   },
+  data: only("from address", "node-data.test.ts has its examples"),
   addresses: only("at address", "it is a keyword and a list"),
   address: {
-    parts: "NAME argument STRING VARIABLE",
+    parts: "NAME argument equality STRING VARIABLE",
     completion: [
       ["operators at |workers", "workers"],
       ["at $|spares", "$spares"],
@@ -224,7 +225,7 @@ const constructs: Readonly<Record<string, Construct>> = {
   },
   placement: only("on selector", "it is a keyword and a selector"),
   selector: {
-    parts: "NAME exclusion",
+    parts: "term exclusion",
     completion: [["main on |m[", "m[1..3]"]],
     hover: [["masters on m|*", "3 nodes"]],
     definition: [["batch on m|1, m3", "amend node |m[1..3]"]],
@@ -232,13 +233,23 @@ const constructs: Readonly<Record<string, Construct>> = {
     why: [["m1:quorum", "2", "masters on |m*"]],
   },
   exclusion: {
-    parts: "except NAME",
+    parts: "except term",
     completion: [["except |a3", "a2"]],
     hover: [["except a|3", "10.0.1.3"]],
     definition: [["except a|3", "node |a[1..3]"]],
     rename: [["node a|[1..3]", "w[1..3]", "except w3"]],
     why: "it selects nodes, and has no value",
   },
+  term: only("NAME equality", "the rules `selector` and `equality` have the examples"),
+  equality: {
+    parts: "= labelValue",
+    completion: [["on shelf = |s1", "s1"]],
+    hover: [["on sh|elf = s1", "3 nodes"]],
+    definition: [["on sh|elf = s1", "shelf = |s1"]],
+    rename: [["on sh|elf = s1", "bay", "on bay = s1", "drop on bay = s1", "{ bay = s2", "${node.bay}"]],
+    why: "node-data.test.ts has its examples",
+  },
+  labelValue: only("WORD STRING VARIABLE", "the rule `equality` has the examples"),
   block: only("{ override removal section setting }", "it only lists other rules"),
   override: {
     parts: "placement block",
@@ -314,7 +325,7 @@ const constructs: Readonly<Record<string, Construct>> = {
     why: [["a1:cpus(db)", "1", "cpus(db) = |1"]],
   },
   value: {
-    parts: "WORD argument STRING VARIABLE list map",
+    parts: "WORD argument equality STRING VARIABLE list map",
     completion: [["hostname = |unset", "unset"]],
     hover: [
       ["= un|set", "Omits an option"],

@@ -39,12 +39,14 @@ function placeOf({ range: { start, end } }: Pick<DiagnosticJson, "range">): stri
   return `${start.line}:${start.column}-${end.line}:${end.column}`;
 }
 
-/** The latest diagnostics in the editor, for all files. */
+/** The latest diagnostics in the editor, for all files. Omits the copy of a JSON file's diagnostic at the call that reads it. */
 function shownDiagnostics(editor: Editor): readonly Reported[] {
   const latest = new Map(editor.published.map(({ uri, diagnostics }) => [uri, diagnostics]));
-  return [...latest]
+  const all = [...latest]
     .sort(([left], [right]) => (left < right ? -1 : 1))
     .flatMap(([uri, diagnostics]) => diagnostics.map((found) => toReported(found, editor.nameOf(uri), editor)));
+  const inJson = new Set(all.map(({ code, file, place }) => `${String(code)} ${file} ${place} the value is here`));
+  return all.filter(({ code, related }) => !inJson.has(`${String(code)} ${related[0]}`));
 }
 
 function toReported(found: Diagnostic, file: string, editor: Editor): Reported {

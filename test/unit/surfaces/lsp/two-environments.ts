@@ -31,6 +31,7 @@ agents big on workers, a3 {
   resources { cpus = 8  cpus(db) = 2  disk(db) = 1GB  mem = 30GB }
   attributes { shelf = "\${node.shelf}"  tags = "\${node.tags}" }
   executor_environment_variables = { LANG: "C" }
+  on shelf = s1 { gc_delay = 3days }
 }
 agents extra on spare*
 framework marathon as batch on m[1..2]
@@ -55,18 +56,19 @@ amend ensemble main {
   on m2 { preAllocSize = 2048 }
   drop on first
 }
-amend agents big { resources { mem = 2GB  cpus(db) = 1  drop disk(db) } }
+amend agents big { resources { mem = 2GB  cpus(db) = 1  drop disk(db) }  drop on shelf = s1 }
 amend framework batch on m1, m3
 drop framework mesos-dns
 amend client solr at 10.7.0.0/24
 drop client events
+node b* from json("hosts.json#/others")
 `;
 
 export const texts: Texts = { "prod.mesos": prod, "staging.mesos": staging };
 export const environment = { SOLR: "one-password", HBASE: "two-password", OTHER: "three-password" };
 export const otherFiles: Texts = {
   "acls.json": '{ "permissive": true }',
-  "hosts.json": '{ "agents": ["10.1.1.1", "10.1.1.2", "10.1.1.3", "10.1.1.4"] }',
+  "hosts.json": '{ "agents": ["10.1.1.1", "10.1.1.2", "10.1.1.3", "10.1.1.4"], "others": { "b1": "10.1.2.1" } }',
 };
 
 export function open(files: Texts = texts): Opened {
