@@ -4,7 +4,7 @@ import { isOf, type Token } from "../../../../grammar/tokens.ts";
 import { cover, spanText } from "../../text/source.ts";
 import * as problems from "../problem.ts";
 import type { Reader } from "../reader.ts";
-import { selectorSetting } from "../syntax.ts";
+import { selectorSetting, type WordSyntax } from "../syntax.ts";
 import type { Parts } from "../tree.ts";
 
 /** The key of a setting, if it is the `observers` of an ensemble. The rules nest as `ensemble`, `block` and `setting`. */
@@ -22,10 +22,12 @@ export function reportLabelAsAddress(reader: Reader, parts: Parts): void {
 }
 
 /** Reports the term that starts at the next token, as in `on role = agent rack = a`. A comma would select more nodes, not fewer. */
-export function reportSecondCondition(reader: Reader): void {
+export function reportSecondCondition(reader: Reader, terms: Parts["items"]): void {
   const hasValue = [t.Word, t.Text, t.LetReference].some((type) => reader.isNext(type, 3));
   const span = cover(reader.spanOf(reader.peek(1)), reader.spanOf(reader.peek(hasValue ? 3 : 2)));
   reader.report(span, problems.labelFilter(spanText(span), spanText(span)));
+  // Otherwise, the linker would report the overlap of both terms too.
+  terms.push({ ...(terms.pop() as WordSyntax), hasError: true });
 }
 
 /** After `on rack =`, a declaration or a setting on the next line means that the value is missing. */

@@ -106,7 +106,7 @@ function expectCommas(reader: Reader, kind: BracketedList | HeaderList): Omit<Li
   return {
     beforeItem({ previous, items }) {
       if (previous !== "item") return;
-      if (kind === "nodes" && reader.isNext(t.Equals, 2)) reportSecondCondition(reader);
+      if (kind === "nodes" && reader.isNext(t.Equals, 2)) reportSecondCondition(reader, items);
       else reportMissingComma(reader, items.at(-1) as Syntax);
     },
     afterItem(parts) {

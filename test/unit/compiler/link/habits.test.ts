@@ -192,6 +192,12 @@ test.each([
   [ensemble('dataDir = "/a/" + file("f")'), "`let NAME = …`"],
   [ensemble("dataDir = $(pwd)"), "can't run commands"],
   [ensemble("jvm { heap = 50% }"), "an absolute amount"],
+  [
+    `node w1 at 10.0.1.1 { role = a  pool = b }\nnode w2 at 10.0.1.2 { role = a  pool = c }
+node m[1..3] at 10.0.0.[1..3]
+agents on w* { on role = a pool = b { gc_delay = 3d } }`,
+    "can't require two conditions",
+  ],
   [`${workers}agents on w* where role == "worker"`, '`on role = "worker" { … }`'],
   ["masters on m* { --no-hostname_lookup }", "`hostname_lookup = false`"],
   [withDirectory('"/srv/"$d'), "write one string"],
