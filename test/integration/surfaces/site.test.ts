@@ -203,7 +203,7 @@ describe.skipIf(lacks("chromium"))("the website", () => {
     await page.getByRole("button", { name: "hosts.json", exact: true }).click();
     await page.getByLabel("hosts.json").getByText("10.0.0.23").click();
     await page.keyboard.press("Home");
-    await page.keyboard.insertText('"a5": { "ip": "10.0.0.300", "role": "agent", "rack": "b", "cpus": 8 },\n');
+    await page.keyboard.insertText('"a5": { "ip": "10.0.0.300", "role": "agent", "rack": "b" },\n');
     await page.getByRole("button", { name: "hosts.json (1)" }).waitFor();
     await page.locator(".problems li.error").getByRole("button", { name: "Go to line 8" }).click();
     for (let step = 0; step < '"10.0.0.3'.length; step++) await page.keyboard.press("ArrowRight");

@@ -1,6 +1,7 @@
 // The playground plans a change from the first version of the cluster in its editor.
 import { expect, test } from "vitest";
 import { compile } from "../../../site/client/compile.ts";
+import { highlight } from "../../../site/html.ts";
 import { firstCluster, nodesFromJson } from "../../../site/playground.ts";
 
 const before =
@@ -36,4 +37,12 @@ test("an edit of a JSON file is a change of the cluster", async () => {
 test("the first example has no findings, and allows none", async () => {
   expect((await compile({ files: firstCluster.files })).picture).toContain("no findings");
   expect(Object.values(firstCluster.files).join("")).not.toContain("allow");
+});
+
+test.each([
+  ['node a[1, 2] from json("a") at x', ["node", "from", "at"]],
+  ["node from at x { from = from }", ["node", "at"]],
+  ["agents on tls = on except from", ["agents", "on", "except"]],
+])("the keywords of `%s` are highlighted", (text, keywords) => {
+  expect(highlight(text).match(/(?<=tok-keyword">)\w+/g)).toEqual(keywords);
 });
