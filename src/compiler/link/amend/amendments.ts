@@ -114,7 +114,13 @@ export function applyAmendments(
     if (declaration.modifier !== undefined) return undefined;
     return amendments.has(declaration) ? amendments.get(declaration)?.result : declaration;
   };
-  const amending = new Map(files.filter(hasChanges).map((file) => [file.span.source, file]));
+  // A file that only changes nodes from its own data inherits nothing, and so keeps its place.
+  const changesInherited = (declaration: DeclarationSyntax): boolean =>
+    declaration.modifier !== undefined &&
+    amendments.get(declaration)?.written[0].span.source !== declaration.span.source;
+  const amending = new Map(
+    files.filter(({ declarations }) => declarations.some(changesInherited)).map((file) => [file.span.source, file]),
+  );
   const ordered = [
     ...files.filter(({ span }) => !amending.has(span.source)),
     ...[...includes.keys()].flatMap((source) => amending.get(source) ?? []),

@@ -277,6 +277,19 @@ describe("an amendment", () => {
     expect(nodesOf(staging(repoint + more), key)).toBe(expected);
   });
 
+  test.each(["amend node a1 { pool = c }", "drop node a2"])(
+    "keeps the order of the roles after %j in the same file",
+    (change) => {
+      const second = "agents second on role = agent { port = 5052 }";
+      const order = (main: string) =>
+        analyzed({ "p.mesos": `${main}\ninclude "more.mesos"`, "more.mesos": second }).cluster?.roles.map(
+          ({ name, instance }) => [name, instance],
+        );
+      expect(order(prod)).toHaveLength(4);
+      expect(order(prod + change)).toEqual(order(prod));
+    },
+  );
+
   test("replaces handwritten nodes with data, and data with handwritten nodes", () => {
     const written = `${head}node zk[1..3] at 10.0.0.[1..3]\nensemble main on *`;
     const data = { zk1: "10.0.0.1", zk2: "10.0.0.2", zk4: "10.0.0.4" };
