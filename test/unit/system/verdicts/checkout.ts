@@ -195,7 +195,7 @@ export class Checkout {
 }
 
 /** Reads the diagnostics that a command prints for a terminal. */
-function findingsIn(output: string): readonly Finding[] {
+export function findingsIn(output: string): readonly Finding[] {
   return output.split(/^(?=\w+\[[\w-]+\]: )/m).flatMap((text) => {
     const [, severity, code] = /^(error|warning|information)\[([\w-]+)\]: /.exec(text) ?? [];
     const [, file = "", line] = /(?:┌─ |\()(\S+):(\d+):\d+\)?$/m.exec(text) ?? [];
