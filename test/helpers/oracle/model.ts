@@ -10,6 +10,8 @@ export interface Pool {
   readonly subnet: number;
   readonly addressStyle: "pattern" | "list" | "variable" | "json" | "dns" | "ipv6" | "name";
   readonly settings: Settings;
+  /** The numbers of the hosts that have moved to another address. */
+  readdressed?: readonly number[];
 }
 
 /** A host keeps its pool and its number when its node is renamed. */
@@ -63,6 +65,24 @@ export interface Stack {
   readonly frameworks: readonly Framework[];
 }
 
+/** How a cluster reads its nodes from JSON. Apart from the default IDs, none of this may affect the generated files. */
+export interface DataForm {
+  /** The pools in the JSON file. The nodes of the others are declared one by one, with the same labels. */
+  readonly subnets: readonly number[];
+  readonly layout: "one map" | "a map for each pool";
+  readonly addressField: "address" | "ip" | "ansible_host" | "private_ip";
+  readonly isFromTerraform: boolean;
+  /** The tags of the roles that select their members, observers and overrides by label. */
+  readonly labeledRoles: readonly string[];
+  /** The hosts whose labels, or addresses, are wrong in the data, and corrected by `amend node`. */
+  readonly amendedLabels: readonly Host[];
+  readonly amendedAddresses: readonly Host[];
+  /** The hosts whose entry has a copy with another name, which `drop node` removes. */
+  readonly droppedTwins: readonly Host[];
+  /** The seed for the order of all keys. */
+  readonly keyOrder: number;
+}
+
 export interface Cluster {
   name: string;
   /** Starts the name of each cluster file, so that two clusters can be checked together. */
@@ -78,6 +98,8 @@ export interface Cluster {
   /** Whole declarations. */
   clients: string[];
   includesComeFirst: boolean;
+  /** Undefined if all nodes are handwritten. */
+  data?: DataForm | undefined;
 }
 
 export function hostsOf({ subnet, numbers }: Pool): Host[] {
@@ -93,14 +115,20 @@ export function nameOf(cluster: Cluster, host: Host): string {
 }
 
 export function addressOf(cluster: Cluster, host: Host): string {
-  const { addressStyle, subnet } = poolOf(cluster, host);
+  const { addressStyle, subnet, readdressed = [] } = poolOf(cluster, host);
   if (addressStyle === "name") return nameOf(cluster, host);
-  if (addressStyle === "dns") return `host${host.number}.net${subnet}.example.com`;
-  return addressStyle === "ipv6" ? `fd00:${subnet}::${host.number}` : `10.0.${subnet}.${host.number}`;
+  const number = readdressed.includes(host.number) ? host.number + 120 : host.number;
+  if (addressStyle === "dns") return `host${number}.net${subnet}.example.com`;
+  return addressStyle === "ipv6" ? `fd00:${subnet}::${number}` : `10.0.${subnet}.${number}`;
 }
 
 export function includesHost(hosts: readonly Host[], { subnet, number }: Host): boolean {
   return hosts.some((host) => host.subnet === subnet && host.number === number);
+}
+
+/** A role without a member from data keeps its names, because the default IDs would depend on who else has its label. */
+export function usesLabels({ data }: Cluster, { tag, hosts }: Role): boolean {
+  return data?.labeledRoles.includes(tag) === true && hosts.some(({ subnet }) => data.subnets.includes(subnet));
 }
 
 /** The roles that aren't dropped. */

@@ -1,6 +1,7 @@
 // Writes a generated cluster as cluster files, with the construct that the model selects for each part.
-import { addressOf, hostsOf, includesHost, isFramework, nameOf, poolOf } from "./model.ts";
+import { addressOf, hostsOf, includesHost, isFramework, nameOf, poolOf, usesLabels } from "./model.ts";
 import type { Cluster, External, Host, Place, Pool, Role, Settings } from "./model.ts";
+import { printLabelSelector, printNodes, type NodeLine, type PrintedNodes } from "./print-data.ts";
 
 export interface Printed {
   /** The main file comes first. */
@@ -14,27 +15,44 @@ export function printCluster(cluster: Cluster): Printed {
   const [mainFile, baseFile] = [`${cluster.filePrefix}cluster.mesos`, `${cluster.filePrefix}base.mesos`];
   const included = printIncludedFiles(cluster);
   const declarations = printDeclarations(cluster, included);
-  const pools = cluster.pools.map((pool) => printPool(cluster, pool));
-  const printFile = (name: string, nodes: readonly string[]): string =>
-    [`cluster ${name} ${printBlock(cluster.stack.cluster)} // a comment`, ...nodes, ...declarations].join("\n");
-  const context = { jsonFiles: { "hosts.json": printAddresses(cluster) }, definitions: { limit: "300" } };
+  const nodes = cluster.data === undefined ? printPools(cluster) : printNodes(cluster, cluster.data);
+  const printFile = (name: string, lines: readonly NodeLine[]): string =>
+    [
+      `cluster ${name} ${printBlock(cluster.stack.cluster)} // a comment`,
+      ...lines.map(printNodeLine),
+      ...declarations,
+    ].join("\n");
+  const context = { jsonFiles: nodes.jsonFiles, definitions: { limit: "300" } };
 
   const amendments = rolesIn(cluster, "amended", "dropped").map((role) => printAmendment(cluster, role));
   if (amendments.length === 0)
-    return { files: { [mainFile]: printFile(cluster.name, pools), ...included }, ...context };
+    return { files: { [mainFile]: printFile(cluster.name, nodes.declarations), ...included }, ...context };
 
-  // A base has other hosts. Without `at`, their names are their addresses.
-  const basePools = cluster.pools.map(({ prefix, numbers }) => `node ${prefix}${printNumbers(numbers)}`);
-  const base = printFile("base", [...basePools, "node spare[1..2]"]);
+  const base = printFile("base", [...nodes.base, { head: "node spare[1..2]" }]);
   const main = [
     `include "${baseFile}"`,
     `amend cluster ${cluster.name}`,
     'amend let root = "/srv/generated"',
     "drop node spare*",
-    ...pools.map((pool) => `amend ${pool}`),
+    ...nodes.amendments.map(printNodeLine),
     ...amendments,
   ];
   return { files: { [mainFile]: main.join("\n"), [baseFile]: base, ...included }, ...context };
+}
+
+function printPools(cluster: Cluster): PrintedNodes {
+  const pools = cluster.pools.map((pool) => printPool(cluster, pool));
+  return {
+    declarations: pools.map((head) => ({ head })),
+    // A base has other hosts. Without `at`, their names are their addresses.
+    base: cluster.pools.map(({ prefix, numbers }) => ({ head: `node ${prefix}${printNumbers(numbers)}` })),
+    amendments: pools.map((pool) => ({ head: `amend ${pool}` })),
+    jsonFiles: { "hosts.json": printAddresses(cluster) },
+  };
+}
+
+function printNodeLine({ head, settings }: NodeLine): string {
+  return settings === undefined ? head : `${head} ${printBlock(settings)}`;
 }
 
 function rolesIn({ roles }: Cluster, ...places: readonly Place[]): readonly Role[] {
@@ -77,7 +95,8 @@ function printNumbers(numbers: readonly number[]): string {
 }
 
 function printPool(cluster: Cluster, pool: Pool): string {
-  const { prefix, subnet, addressStyle } = pool;
+  const { prefix, subnet } = pool;
+  const addressStyle = pool.readdressed === undefined ? pool.addressStyle : "list";
   const numbers = printNumbers(pool.numbers);
   const list = hostsOf(pool).map((host) => addressOf(cluster, host));
   const addresses = {
@@ -121,6 +140,10 @@ function printSelector(cluster: Cluster, hosts: readonly Host[], style: Role["se
   return others.length === 0 ? wildcard : `${wildcard} except ${printList(others)}`;
 }
 
+function printMembers(cluster: Cluster, role: Role, hosts: readonly Host[]): string {
+  return usesLabels(cluster, role) ? printLabelSelector(role) : printSelector(cluster, hosts, role.selectorStyle);
+}
+
 /** `ensemble main`, `agents` or `framework marathon as batch` */
 function printHead({ kind, name }: Role): string {
   if (isFramework(kind)) return `framework ${kind}${name === undefined ? "" : ` as ${name}`}`;
@@ -132,23 +155,30 @@ function printRole(cluster: Cluster, role: Role): string {
   const settings = { ...role.settings };
   // Like any other framework without `zk`, it uses the masters' ensemble. Unlike the others, it has to state its path.
   if (role.kind === "chronos" && role.name === undefined && !("zk" in settings)) settings["zk_path"] ??= "/chronos";
-  if (observers.length > 0) settings["observers"] = `[${printSelector(cluster, observers, "list")}]`;
+  const isLabeled = usesLabels(cluster, role);
+  if (observers.length > 0) {
+    const selector = isLabeled ? `observes = ${tag}` : printSelector(cluster, observers, "list");
+    settings["observers"] = isLabeled && selectorStyle === "list" ? selector : `[${selector}]`;
+  }
   if (ids.length > 0)
     settings["ids"] = `{ ${ids.map(({ host, id }) => `${nameOf(cluster, host)}: ${id}`).join(", ")} }`;
-  const overrides = role.overrides.map((each) => `on ${nameOf(cluster, each.host)} ${printBlock(each.settings)}`);
+  const overrides = role.overrides.map((each, index) => {
+    const selector = isLabeled ? `tuned = ${tag}-${index}` : nameOf(cluster, each.host);
+    return `on ${selector} ${printBlock(each.settings)}`;
+  });
   if (role.place === "amended") overrides.push("on * { environment { IN_OVERRIDE = yes } }");
   const environment = `environment { ROLE_TAG = ${tag}${role.place === "amended" ? "  IN_BASE = yes" : ""} }`;
   const block = printBlock(settings, environment, ...overrides);
 
   // The base has the reverse order, which the amendment restores.
-  const selector = printSelector(cluster, role.place === "amended" ? [...hosts].reverse() : hosts, selectorStyle);
+  const selector = printMembers(cluster, role, role.place === "amended" ? [...hosts].reverse() : hosts);
   if (selectorStyle === "group") return `group ${tag}-nodes = ${selector}\n${printHead(role)} on ${tag}-nodes ${block}`;
   return `${printHead(role)} on ${selector} ${block}`;
 }
 
 function printAmendment(cluster: Cluster, role: Role): string {
   if (role.place === "dropped") return `drop ${printHead(role)}`;
-  const selector = printSelector(cluster, role.hosts, role.selectorStyle);
+  const selector = printMembers(cluster, role, role.hosts);
   const block = "{ environment { drop IN_BASE }  drop on * }";
   if (role.selectorStyle === "group")
     return `amend group ${role.tag}-nodes = ${selector}\namend ${printHead(role)} ${block}`;

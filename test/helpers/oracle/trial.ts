@@ -6,6 +6,7 @@ import { compareClusters } from "../../../src/compiler/checks/inherited/compare-
 import type { Diagnostic } from "../../../src/compiler/diagnostics/code.ts";
 import { messageOf } from "../../../src/compiler/diagnostics/describe.ts";
 import { generate } from "../../../src/compiler/generate/generate.ts";
+import type { NodeTree } from "../../../src/compiler/generate/tree.ts";
 import type { CheckedCluster } from "../../../src/compiler/model/cluster.ts";
 import { comparingWith } from "../../../src/operations/plan/verdict.ts";
 import { recordOf } from "../../../src/compiler/record/record-of.ts";
@@ -204,7 +205,7 @@ function tryAlternative(trial: Trial, original: Accepted, cluster: Cluster): voi
 }
 
 /** Analyzes as `compile` does. */
-function analyzeCluster(cluster: Cluster, previous?: Analysis): Analysis {
+export function analyzeCluster(cluster: Cluster, previous?: Analysis): Analysis {
   const { files, jsonFiles, definitions } = printCluster(cluster);
   return analysisOf(files, {
     settings,
@@ -227,7 +228,7 @@ function historyOf(cluster: CheckedCluster): History {
 }
 
 /** The diagnostics that fail `--strict`. */
-function failuresIn(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
+export function failuresIn(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
   return diagnostics.filter(({ code }) => code.severity === "error" || code.severity === "warning");
 }
 
@@ -239,7 +240,7 @@ function summarize(failures: readonly Diagnostic[]): string {
   return `\`check --strict\` fails with [${listCodes(failures)}]: ${failures.map(messageOf).join("; ")}`;
 }
 
-function describe({ seed }: Trial, problem: string, ...clusters: readonly Cluster[]): string {
+export function describe({ seed }: Pick<Trial, "seed">, problem: string, ...clusters: readonly Cluster[]): string {
   return [`${problem} (seed ${seed})`, ...clusters.map(quote)].join("\n\n");
 }
 
@@ -247,10 +248,14 @@ function describe({ seed }: Trial, problem: string, ...clusters: readonly Cluste
 function readIfAccepted(cluster: Cluster, analysis: Analysis): Accepted | undefined {
   const { checked, diagnostics } = analysis;
   if (checked === undefined || failuresIn(diagnostics).length > 0) return undefined;
+  return { ...readDeployment(cluster, [...generate(checked).nodes()]), analysis };
+}
+
+export function readDeployment(cluster: Cluster, trees: readonly NodeTree[]): Deployment {
   const addresses = new Map(
     cluster.pools.flatMap(hostsOf).map((host) => [nameOf(cluster, host), addressOf(cluster, host)]),
   );
-  const services = [...generate(checked).nodes()].flatMap(({ node, files }) => {
+  const services = trees.flatMap(({ node, files }) => {
     const contents = new Map(files.map(({ path, kind, content }) => [path, { kind, content: reveal(content) }]));
     return readServices(addresses.get(node) ?? node, contents);
   });
@@ -262,11 +267,12 @@ function readIfAccepted(cluster: Cluster, analysis: Analysis): Accepted | undefi
   );
   if (found.sort().join() !== [...new Set(declared)].sort().join())
     throw new Error(`the generated files have only ${found.join(", ")}\n\n${quote(cluster)}`);
-  return { cluster, services, analysis };
+  return { cluster, services };
 }
 
 function quote(cluster: Cluster): string {
-  return Object.entries(printCluster(cluster).files)
+  const { files, jsonFiles } = printCluster(cluster);
+  return Object.entries({ ...files, "hosts.json": jsonFiles["hosts.json"] })
     .map(([name, source]) => `# file: ${name}\n${source}`)
     .join("\n");
 }
