@@ -9,6 +9,7 @@ import { collapseRanges } from "../link/names/collapse-ranges.ts";
 import { compileGlob, isGlob } from "../link/names/glob.ts";
 import { expandPattern } from "../link/names/patterns.ts";
 import { isOpenEnded } from "../link/nodes/selectors.ts";
+import { numberInName } from "../link/roles/ids.ts";
 import { membersOn, type Cluster, type Ensemble, type Member, type Node, type Role } from "../model/cluster.ts";
 import { blockSetting } from "../model/member-settings.ts";
 import { nodeNames } from "../model/role-title.ts";
@@ -140,6 +141,8 @@ function findSuitableNodes(role: Role, cluster: Cluster): readonly string[] {
   const sharesWithAgents = own.every((node) => runs(node, "agents"));
   const suits = (node: Node): boolean => {
     if (!own.some(({ platform }) => platform.name === node.platform.name)) return false;
+    // The first server from data would change how the IDs of all servers are derived.
+    if (role.kind === "ensemble" && role.hasIdsFromNames !== true && node.entry !== undefined) return false;
     if (cluster.idleNodes?.has(node) === true) return true;
     const members = membersOn(cluster, node);
     // A node that has no role, but isn't idle, is a client's host, or was excluded with `except`. And if this role has an
@@ -232,22 +235,25 @@ function listObservers(ensemble: Ensemble, observers: readonly Member[]): Step |
   return setting && { shown: "remove `observers`", edit: removeItem(setting) };
 }
 
-/** A new server is numbered by its position, unless that number may be in use, or a gap that a retired server has left. */
+/** A new server is numbered by its position or its name, unless that number may be in use, or a gap that a retired server has left. */
 function numberNewServers(ensemble: Ensemble, names: readonly string[]): readonly (Step | undefined)[] {
   const ids = ensemble.members.map(({ id = 0 }) => id);
-  if (!ids.some((id) => id > ids.length)) return [];
+  const defaults = names.map((name, index) =>
+    ensemble.hasIdsFromNames === true ? numberInName(name) : ids.length + 1 + index,
+  );
+  if (new Set(defaults).size === names.length && defaults.every((id) => id > Math.max(...ids) && id <= 255)) return [];
   const map = blockSetting(ensemble, "ids")?.value;
   const last = map?.kind === "map" ? map.entries.at(-1) : undefined;
   const entries = names.map((name, index) => `${name}: ${Math.max(...ids) + 1 + index}`).join(", ");
   return [last && { shown: `add \`${entries}\` to \`ids\``, edit: { span: endOf(last.span), text: `, ${entries}` } }];
 }
 
-/** The servers after a removed one would move up, and `ids` can list only members. */
+/** The servers after a removed one would move up, unless their names have their IDs, and `ids` can list only members. */
 function keepOtherIds(ensemble: Ensemble, removed: readonly Member[]): readonly (Step | undefined)[] {
   const isRemoved = (member: Member | undefined): boolean => member !== undefined && removed.includes(member);
   const areLast = ensemble.members.slice(-removed.length).every(isRemoved);
   const areListed = ensemble.servers.some(({ member, idKey }) => isRemoved(member) && idKey !== undefined);
-  if (areLast && !areListed) return [];
+  if ((areLast || ensemble.hasIdsFromNames === true) && !areListed) return [];
   const servers = ensemble.servers.filter(({ member }) => !isRemoved(member));
   return [setValue(ensemble, "ids", keptIds({ ...ensemble, servers }, new Map()))];
 }

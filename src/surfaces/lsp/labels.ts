@@ -1,5 +1,5 @@
 // The labels of nodes as the editor shows them, and the terms that select nodes by label.
-import { maskedText } from "../../compiler/link/values/json-file.ts";
+import { maskedText } from "../../compiler/link/values/json-secrets.ts";
 import type { Node, NodeSetting } from "../../compiler/model/cluster.ts";
 import type { Syntax, WordSyntax } from "../../compiler/syntax/syntax.ts";
 import { memoize } from "../../support/memoize.ts";

@@ -14,7 +14,13 @@ import { nearestPattern } from "../names/nearest-pattern.ts";
 import { diagnosePattern, expandPattern } from "../names/patterns.ts";
 import { declarationAround, headOf, isDrop, subjectOf, titleOf } from "./heads.ts";
 import { mergeDeclarations, selectorText } from "./merge.ts";
-import { changedAsWhole, findDataDeclarations, hasData, type NodeChange } from "./node-changes.ts";
+import {
+  changedAsWhole,
+  findDataDeclarations,
+  hasData,
+  type DeclarationChanges,
+  type NodeChange,
+} from "./node-changes.ts";
 import { messageOf } from "../../diagnostics/describe.ts";
 
 /** A declaration and the changes to it. */
@@ -68,13 +74,14 @@ function apply(change: DeclarationSyntax, history: History, report: Report): voi
   const original = latest(history);
   history.written.push(change);
   if (isDrop(change)) history.result = undefined;
-  else if (hasData(original) && hasData(change)) {
+  else if (hasData(change)) {
     // The block of a declaration has defaults for the entries, whereas that of an amendment overrides them.
     history.result = mergeDeclarations(original, { ...change, block: undefined }, report);
     // What the included files have changed in the other data may not exist in this data.
     for (const each of history.nodeChanges) each.mustMatch &&= each.syntax.span.source === change.span.source;
-    if (change.block !== undefined)
-      history.nodeChanges.push({ syntax: { ...change, addresses: [] }, mustMatch: false });
+    // Its block and its `at` also override the earlier changes to single nodes.
+    if (change.block !== undefined || change.addresses.length > 0)
+      history.nodeChanges.push({ syntax: change, mustMatch: false });
   } else history.result = mergeDeclarations(original, change, report);
 }
 
@@ -87,7 +94,7 @@ function deferChange(
 ): void {
   const [first] = fromData;
   if (first === undefined || (isApplied && !isDrop(change))) return;
-  const nodeChange = { syntax: change, mustMatch: !isApplied };
+  const nodeChange = { syntax: change, mustMatch: !isApplied, dropsInherited: isApplied };
   for (const history of fromData) {
     history.nodeChanges.push(nodeChange);
     amendments.set(history.written[0], history);
@@ -134,8 +141,9 @@ export function amended(declaration: DeclarationSyntax, amendments: Amendments):
 }
 
 /** The changes to single nodes of `node … from`, given the declaration with its amendments applied. */
-export function nodeChangesOf(declaration: NodeSyntax, amendments: Amendments): readonly NodeChange[] {
-  return historiesByResult(amendments).get(declaration)?.nodeChanges ?? [];
+export function nodeChangesOf(declaration: NodeSyntax, amendments: Amendments): DeclarationChanges {
+  const history = historiesByResult(amendments).get(declaration);
+  return { changes: history?.nodeChanges ?? [], declaredIn: (history?.written[0] ?? declaration).span.source };
 }
 
 const historiesByResult = memoize(

@@ -22,7 +22,18 @@ export interface NodeChange {
   readonly syntax: NodeSyntax;
   /** Whether it is an error if the data lacks one of its nodes. */
   mustMatch: boolean;
+  /** Set once a `drop` has removed an inherited node. The nodes that its own file declares are then the replacements, and stay. */
+  dropsInherited?: boolean;
 }
+
+/** The changes that may concern the nodes of one declaration, in the order in which they apply. */
+export interface DeclarationChanges {
+  readonly changes: readonly NodeChange[];
+  readonly declaredIn: Source;
+}
+
+/** The names that each change has found in the data. */
+export type MatchedChanges = Map<NodeChange, Set<string>>;
 
 /** The part of an amendment's history that is read here. */
 interface Declared {
@@ -68,8 +79,32 @@ export function changedAsWhole<History extends Declared>(
   return named.filter((each) => !fromData.includes(each));
 }
 
+/**
+ * Returns a function that gives the amendments of a node, and records them in `matched`. Inherited declarations must be matched
+ * first, as `applyAmendments` orders them.
+ */
+export function createChangeMatcher(
+  { changes, declaredIn }: DeclarationChanges,
+  matched: MatchedChanges,
+): (name: string) => readonly NodeSyntax[] | "dropped" {
+  const isInherited = ({ syntax }: NodeChange): boolean => syntax.span.source !== declaredIn;
+  const applicable = changes.filter((change) => isInherited(change) || change.dropsInherited !== true);
+  for (const change of applicable) matched.set(change, matched.get(change) ?? new Set());
+  const changesOf = indexChanges(applicable);
+  return (name) => {
+    const own = changesOf(name);
+    for (const change of own) {
+      matched.get(change)?.add(name);
+      if (!isDrop(change.syntax)) continue;
+      change.dropsInherited ||= isInherited(change);
+      return "dropped";
+    }
+    return own.map(({ syntax }) => syntax);
+  };
+}
+
 /** Returns the changes of a node, in the order in which they apply. */
-export function indexChanges(changes: readonly NodeChange[]): (name: string) => readonly NodeChange[] {
+function indexChanges(changes: readonly NodeChange[]): (name: string) => readonly NodeChange[] {
   const terms = changes.flatMap((change, order) =>
     expandNodePattern(change.syntax).map((text) => ({ text, change, order })),
   );
@@ -82,20 +117,23 @@ export function indexChanges(changes: readonly NodeChange[]): (name: string) => 
   };
 }
 
-/** `matched` has the names that each change has found in the data. */
+/** Each suggestion compares a name with all nodes, so only the first changes without a match get one. */
+const maxSuggestions = 100;
+
 export function reportUnmatchedChanges(
-  matched: ReadonlyMap<NodeChange, ReadonlySet<string>>,
+  matched: MatchedChanges,
   nodes: ReadonlyMap<string, unknown>,
   report: Report,
 ): void {
+  let count = 0;
   for (const [{ syntax, mustMatch }, found] of matched) {
     const missing = expandNodePattern(syntax).filter((name) => (isGlob(name) ? found.size === 0 : !found.has(name)));
     if (!mustMatch || missing.length === 0 || syntax.pattern === undefined) continue;
-    const near = nearestPattern(syntax.pattern.text, nodes.keys());
+    const near = ++count > maxSuggestions ? undefined : nearestPattern(syntax.pattern.text, nodes.keys());
     const words = {
       message: `neither an included file nor the data of a \`node\` declaration has ${formatList(missing.map((name) => `\`${name}\``))}`,
       label: didYouMean(near, "no such node"),
-      help: `if the host is gone, remove it from this \`${syntax.modifier?.text}\``,
+      help: `if the host is gone or already dropped, remove it from this \`${syntax.modifier?.text}\``,
       nearest: near,
     };
     report(diagnose(amendInvalid, syntax.pattern.span, words));

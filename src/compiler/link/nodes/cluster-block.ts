@@ -19,6 +19,7 @@ import type { NodeView } from "../values/node-view.ts";
 import type { Resolver } from "../values/resolve.ts";
 import { platformNamed, type NamedPlatform } from "../../targets/newer-platform.ts";
 import { groupBy } from "../../../support/group-by.ts";
+import { memoizeByText } from "../../../support/memoize.ts";
 
 /** Keys that aren't valid in the cluster block are reported, but remain in the result. */
 export function readClusterBlock(syntax: BlockSyntax | undefined, resolver: Resolver, report: Report): Block {
@@ -137,6 +138,13 @@ export function acceptPlatform(datum: Datum, { platforms }: Targets, report: Rep
 export function reportUnknownOs(datum: Datum, { platforms }: Targets, report: Report): string | undefined {
   const text = plainText(datum);
   if (text === undefined) return rejectValue(datum, { name: "os" }, "an operating system such as debian12", report);
+  const { closest, advice } = adviseOnOs(platforms, text);
+  report(diagnose(osUnknown, datum.span, { message: `unknown operating system ${showDatum(datum)}`, ...advice }));
+  return closest;
+}
+
+/** Cached, because the data of thousands of nodes can have the same value. */
+const adviseOnOs = memoizeByText((platforms: Targets["platforms"], text: string) => {
   const known = [...platforms.keys()].sort((left, right) => left.localeCompare(right, "en", { numeric: true }));
   // The user may have written only the distribution, such as `debian`.
   const family = known.filter((name) => familyAndNumber(name)[0] === text.toLowerCase());
@@ -146,15 +154,13 @@ export function reportUnknownOs(datum: Datum, { platforms }: Targets, report: Re
     platformOfCodename(text) === undefined && 2 * familyAndNumber(text)[1] < familyAndNumber(closest ?? "")[1]
       ? undefined
       : closest;
-  const words = {
-    message: `unknown operating system ${showDatum(datum)}`,
+  const advice = {
     label: family.length > 0 ? `add the version, such as \`${near}\`` : didYouMean(near, "unknown"),
     help: `supported: ${(family.length > 0 ? family : known).join(", ")}; if yours is missing, use the closest version of the same distribution`,
     nearest: near,
   };
-  report(diagnose(osUnknown, datum.span, words));
-  return closest;
-}
+  return { closest, advice };
+});
 
 /** `ubuntu22.04` for `Ubuntu 22.04.3 LTS`, and `rocky9` for `Rocky Linux 9.3`. */
 export function platformSpelled(text: string, known: readonly string[]): string | undefined {

@@ -11,13 +11,17 @@ import type { NodeSetting } from "../../model/cluster.ts";
 import { failureDomains } from "../../model/failure-domains.ts";
 import type { NodeSyntax, SettingSyntax, ValueSyntax } from "../../syntax/syntax.ts";
 import { cover } from "../../text/source.ts";
-import { isDrop } from "../amend/heads.ts";
 import { keyOf, mergeBlocks } from "../amend/merge.ts";
-import { expandNodePattern, indexChanges, type NodeChange } from "../amend/node-changes.ts";
+import {
+  createChangeMatcher,
+  expandNodePattern,
+  type DeclarationChanges,
+  type MatchedChanges,
+} from "../amend/node-changes.ts";
 import { unknownSetting } from "../codes.ts";
 import { isGlob } from "../names/glob.ts";
 import type { Block } from "../values/blocks.ts";
-import { maskedText } from "../values/json-file.ts";
+import { maskedText } from "../values/json-secrets.ts";
 import { languageSetting } from "../values/language-settings.ts";
 import { invalid, type NodeView } from "../values/node-view.ts";
 import { assignAddresses, type AddressMaps } from "./node-addresses.ts";
@@ -29,8 +33,7 @@ export interface DataContext extends NodeContext {
   /** The paths of all interpolations, and `node.KEY` for each label in a selector. */
   readonly uses: { has(path: string): boolean };
   readonly addressMaps: AddressMaps;
-  /** Filled with the names that each change applies to. */
-  readonly matchedChanges: Map<NodeChange, Set<string>>;
+  readonly matchedChanges: MatchedChanges;
 }
 
 /** `block` is that of the declaration. Omits the nodes that are dropped. Undefined if an entry was reported as no node at all. */
@@ -38,12 +41,11 @@ export function declareDataNodes(
   syntax: NodeSyntax,
   block: Block,
   entries: readonly DataEntry[],
-  changes: readonly NodeChange[],
+  changes: DeclarationChanges,
   context: DataContext,
 ): readonly DeclaredNode[] | undefined {
   const { matchedChanges, uses, report } = context;
-  for (const change of changes) matchedChanges.set(change, matchedChanges.get(change) ?? new Set());
-  const changesOf = indexChanges(changes);
+  const amendmentsOf = createChangeMatcher(changes, matchedChanges);
   const readerOf = memoize((declaration: NodeSyntax) => createAddressReader(declaration, context));
   const isUsed = memoizeText((key) => uses.has(`node.${key}`) || failureDomains.includes(key) || key === "versions");
   const allFields = new Set<string>();
@@ -51,9 +53,8 @@ export function declareDataNodes(
   let isComplete = true;
   for (const entry of entries) {
     const { key: name, keySpan } = entry;
-    const own = changesOf(name);
-    for (const change of own) matchedChanges.get(change)?.add(name);
-    if (own.some((change) => isDrop(change.syntax))) continue;
+    const own = amendmentsOf(name);
+    if (own === "dropped") continue;
     const malformed = diagnoseEntry(entry);
     if (malformed !== undefined) {
       report(malformed);
@@ -65,7 +66,7 @@ export function declareDataNodes(
     for (const { key } of fields) allFields.add(key);
     const isShared = own.length === 0 && !fields.some(isSetting);
     const parts = isShared ? { block, labels: fields } : mergeOwnBlock(syntax, block, entry, own, context);
-    const withAt = own.findLast((change) => change.syntax.addresses.length > 0)?.syntax ?? syntax;
+    const withAt = own.findLast(({ addresses }) => addresses.length > 0) ?? syntax;
     nodes.push({
       name,
       nameSpan: keySpan,
@@ -87,10 +88,10 @@ function mergeOwnBlock(
   syntax: NodeSyntax,
   shared: Block,
   entry: DataEntry,
-  changes: readonly NodeChange[],
+  changes: readonly NodeSyntax[],
   context: DataContext,
 ): { readonly block: Block; readonly labels: readonly DatumEntry[] } {
-  const amendments = changes.flatMap((change) => change.syntax.block ?? []);
+  const amendments = changes.flatMap((change) => change.block ?? []);
   const amended = new Set(amendments.flatMap(({ items }) => items.map(keyOf)));
   const isInBlock = (field: DatumEntry): boolean => isSetting(field) || amended.has(field.key);
   const fields = fieldsOf(entry);

@@ -1,4 +1,5 @@
 // Finds the nodes that have a label's value, for a term such as `rack = a`.
+import { maskPasswords } from "../../../support/plain-passwords.ts";
 import { plainText } from "../../catalog/datum.ts";
 import { rejectValue } from "../../catalog/types/text.ts";
 import { diagnose, replaceText } from "../../diagnostics/code.ts";
@@ -19,7 +20,7 @@ export interface LabelMatch {
   readonly drafts: readonly NodeDraft[];
   /** False if an error was reported, for the term or for a node that might match it. */
   readonly isValid: boolean;
-  /** Whether a JSON file has the label of some node. */
+  /** Whether a JSON file has the term's value, or the label of some node. */
   readonly dependsOnData: boolean;
 }
 
@@ -57,9 +58,9 @@ export function createLabelSelectors(nodes: Nodes, context: NodeContext): LabelS
   let unmatchedCount = 0;
 
   function reportUnmatched({ key, value: written, span }: LabelSyntax, value: string): void {
-    const values = [...indexOf(key.text).byValue.keys()];
+    const { byValue } = indexOf(key.text);
     const isSuggested = ++unmatchedCount <= maxSuggestions && !isPasswordKey(key.text);
-    if (values.length === 0) {
+    if (byValue.size === 0) {
       const near = isSuggested ? nearest(key.text.replace(/^node\./, ""), allKeys()) : undefined;
       const help = allKeys().length === 0 ? undefined : `the labels are ${formatList(allKeys().map(excerpt))}`;
       const words = {
@@ -71,7 +72,11 @@ export function createLabelSelectors(nodes: Nodes, context: NodeContext): LabelS
     }
     const message = `no node has the label \`${key.text} = ${excerpt(value)}\``;
     if (!isSuggested) return report(diagnose(emptySelector, span, { message, label: "no matching node" }));
-    const near = nearest(value, values);
+    const values = [...byValue.keys()].map((each) => maskPasswords(each, key.text));
+    const near = nearest(
+      value,
+      values.filter((each) => byValue.has(each)),
+    );
     const term = near === undefined ? termFor(value) : `${key.text} = ${asValue(near)}`;
     const help = `the values of \`${key.text}\` are ${formatList(values.sort(compareNames).map(excerpt))}`;
     const fix = term === undefined || written?.kind === "let-reference" ? undefined : replaceText(span, term);
@@ -88,7 +93,12 @@ export function createLabelSelectors(nodes: Nodes, context: NodeContext): LabelS
         datum && (plainText(datum) ?? rejectValue(datum, { name: key.text }, "one value of the label", report));
       const drafts = value === undefined ? undefined : byValue.get(value);
       if (value !== undefined && drafts === undefined && isValid) reportUnmatched(label, value);
-      return { drafts: drafts ?? [], isValid: isValid && drafts !== undefined, dependsOnData };
+      const isValueFromData = datum?.span.source.readBy !== undefined;
+      return {
+        drafts: drafts ?? [],
+        isValid: isValid && drafts !== undefined,
+        dependsOnData: dependsOnData || isValueFromData,
+      };
     },
   };
 }

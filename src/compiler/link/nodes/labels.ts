@@ -3,7 +3,7 @@ import { isIPv4, isIPv6 } from "../../catalog/ip-address.ts";
 import { diagnose, type Fix, type Words } from "../../diagnostics/code.ts";
 import { mistyped, nearest } from "../../diagnostics/nearest.ts";
 import { didYouMean } from "../../diagnostics/wording.ts";
-import { firstOfEach, groupBy } from "../../../support/group-by.ts";
+import { groupBy } from "../../../support/group-by.ts";
 import { memoizeByText, memoizeText } from "../../../support/memoize.ts";
 import type { Ensemble } from "../../model/cluster.ts";
 import { failureDomainFor, failureDomains } from "../../model/failure-domains.ts";
@@ -23,7 +23,8 @@ import type { Block } from "../values/blocks.ts";
 import { isBuiltInSection, languageNames, languageSetting, sectionOptions } from "../values/language-settings.ts";
 import { firewallSettings } from "./firewall.ts";
 import { describeMembership, readIntent } from "./membership-labels.ts";
-import type { Nodes } from "./nodes.ts";
+import { addressFields } from "./node-data.ts";
+import type { NodeDraft, Nodes } from "./nodes.ts";
 
 /** Short names are often similar by chance: `unit` isn't a misspelled `init`. */
 const minLength = 5;
@@ -35,6 +36,8 @@ interface Label {
   readonly value: ValueSyntax;
   readonly block: Block;
   readonly syntax: NodeSyntax;
+  /** The nodes that have it. An amendment can give it to only some nodes of a declaration. */
+  readonly drafts: readonly NodeDraft[];
 }
 
 interface Context extends Pick<LinkContext, "targets" | "report"> {
@@ -82,10 +85,12 @@ export function checkLabels(
 /** The nodes of one declaration share a block, whose labels are listed once. */
 function collectLabels({ drafts }: Nodes): readonly Label[] {
   const labels: Label[] = [];
-  for (const { block, syntax } of firstOfEach(drafts.values(), ({ block }) => block))
-    for (const { key, keySpan, value } of block.settings.values()) labels.push({ key, keySpan, value, block, syntax });
+  for (const [block, owners] of groupBy([...drafts.values()], ({ block }) => block))
+    for (const { key, keySpan, value } of block.settings.values())
+      labels.push({ key, keySpan, value, block, syntax: owners[0].syntax, drafts: owners });
   // A node from data can have a copy of its declaration's block.
-  return firstOfEach(labels, ({ keySpan }) => keySpan);
+  const copies = [...groupBy(labels, ({ keySpan }) => keySpan).values()];
+  return copies.map((all) => (all.length === 1 ? all[0] : { ...all[0], drafts: all.flatMap((each) => each.drafts) }));
 }
 
 function guessMeaning(key: string, { declared, daemons, domainsInUse }: Context): Guesses {
@@ -129,6 +134,7 @@ function describeLabel(label: Label, guesses: Guesses, context: Context): (Words
   const address = describeAddress(key, value, syntax);
   if (address !== undefined) return { ...address, fix: moveToAt(key, syntax) };
   return (
+    describeAddressField(label) ??
     guesses.foreignConvention ??
     describeRoleLabel(label, guesses.roleSetting, context) ??
     describeDomain(key, guesses.failureDomain, block) ??
@@ -141,14 +147,16 @@ function describeLabel(label: Label, guesses: Guesses, context: Context): (Words
  * Describes a label that was meant to set the node's membership (`role = observer`), or to configure a role (`tickTime = 3s`).
  */
 function describeRoleLabel(
-  { key, value, syntax }: Label,
+  { key, value, syntax, drafts }: Label,
   setting: string | undefined,
   { nodes, declared }: Context,
 ): (Words & Partial<Misplaced>) | undefined {
   const intent = readIntent(key, plainText(value) ?? "");
   const isAboutRole = setting !== undefined || possibleServerId.test(key) || intent !== undefined;
-  const owner = isAboutRole ? nodeOwners(nodes).get(syntax) : undefined;
-  if (owner === undefined) return undefined;
+  const declaration = isAboutRole ? nodeOwners(nodes).get(syntax) : undefined;
+  if (declaration === undefined) return undefined;
+  const owner =
+    syntax.data === undefined ? declaration : { ...declaration, nodes: new Set(drafts.map(({ node }) => node.name)) };
   const membership = intent && describeMembership(intent, key, owner, declared);
   return membership ?? describeServerId(key, owner, declared) ?? describeSetting(key, setting, owner, declared);
 }
@@ -165,6 +173,17 @@ function describeMisspelling(key: string) {
 
 const addressKey =
   /^(?:(?:private|public|internal)[-_]?)?(?:ip(?:v[46])?(?:[-_]?addr(?:ess)?)?|addr|fqdn|hostname|host|dns)$|^ansible(?:_ssh)?_host$/i;
+
+/** `amend node a2 { ip = 10.0.1.9 }` doesn't replace the field from which a2 has its address. */
+function describeAddressField({ key, value, syntax, drafts }: Label): Words | undefined {
+  if (syntax.data === undefined || !addressFields.includes(key)) return undefined;
+  const name = drafts.length === 1 ? drafts[0]?.node.name : "NAME";
+  return {
+    message: `\`${key}\` in a block doesn't set the address of a node from data`,
+    label: "only a label",
+    help: `write \`amend node ${name} at ${excerpt(plainText(value) ?? "ADDRESS")}\``,
+  };
+}
 
 /** Describes a label that looks like the address of a node without `at`. */
 function describeAddress(key: string, value: ValueSyntax, { addresses, data, pattern }: NodeSyntax): Words | undefined {

@@ -33,7 +33,7 @@ export interface DataEntry extends DatumKey {
 }
 
 /** The fields that have a node's address. The first one that an entry has is used. */
-const addressFields: readonly string[] = ["address", "ip", "ansible_host"];
+export const addressFields: readonly string[] = ["address", "ip", "ansible_host"];
 
 /** `terms` are the names or globs of the pattern. Undefined if an error was reported. */
 export function readNodeData(

@@ -2,7 +2,7 @@
 import { firstOfEach, groupBy } from "../../../support/group-by.ts";
 import { reword, type Diagnostic, type Fix } from "../../diagnostics/code.ts";
 import { describe } from "../../diagnostics/describe.ts";
-import { maskedText } from "./json-file.ts";
+import { maskedText } from "./json-secrets.ts";
 
 /** If more entries than this have one mistake, it is a mistake of the command that writes the file. */
 const maxRepeats = 5;
@@ -11,8 +11,9 @@ const maxRepeats = 5;
 export function withJsonLocations(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
   const repeats = new Map<Diagnostic, readonly Diagnostic[]>();
   const inJson = diagnostics.filter(({ span }) => span.source.readBy !== undefined);
-  for (const alike of groupBy(inJson, kindOf).values()) {
-    // Several calls can read the same value.
+  // Each call has its own source, and its own `allow` comments. If several calls read one value, sorting removes the duplicates.
+  const byCall = [...groupBy(inJson, ({ span }) => span.source).values()];
+  for (const alike of byCall.flatMap((all) => [...groupBy(all, kindOf).values()])) {
     const distinct = firstOfEach(alike, ({ span }) => span.start).toSorted((a, b) => a.span.start - b.span.start);
     const shown = distinct.length > maxRepeats ? distinct.slice(0, 1) : distinct;
     for (const diagnostic of shown) repeats.set(diagnostic, distinct.slice(shown.length));
@@ -31,7 +32,7 @@ export function withJsonLocations(diagnostics: readonly Diagnostic[]): readonly 
 }
 
 function kindOf(diagnostic: Diagnostic): string {
-  return `${diagnostic.code.code} ${diagnostic.span.source.uri} ${describe(diagnostic).label}`;
+  return `${diagnostic.code.code} ${diagnostic.code.severity} ${describe(diagnostic).label}`;
 }
 
 /** Moves a diagnostic about a value in a JSON file to its call, for a problem that is resolved in the cluster file. */

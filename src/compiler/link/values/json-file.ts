@@ -10,7 +10,7 @@ import {
 } from "../../../support/json.ts";
 import { maxJsonDepth, maxValueSize } from "../../../support/limits.ts";
 import { memoize } from "../../../support/memoize.ts";
-import { hasPassword, isRelatedToPasswords } from "../../../support/plain-passwords.ts";
+import { isRelatedToPasswords } from "../../../support/plain-passwords.ts";
 import { tryTo } from "../../../support/try-to.ts";
 import { partSpan, plainText, type Datum, type DatumEntry, type DatumKey } from "../../catalog/datum.ts";
 import { allOf, type Report } from "../../catalog/value-type.ts";
@@ -22,6 +22,8 @@ import { conflictIn, withoutMark } from "../../text/decode.ts";
 import { spanText, type Source, type Span } from "../../text/source.ts";
 import { jsonInvalid, limitExceeded } from "../codes.ts";
 import type { CompilerHost } from "./compiler-host.ts";
+import { maskedSource, maskSecrets } from "./json-secrets.ts";
+import { isSensitive, outputOf, unsafeValueOf } from "./json-wrappers.ts";
 
 interface JsonRequest {
   readonly path: string;
@@ -61,9 +63,6 @@ interface JsonFile {
   readonly shown: string;
 }
 
-/** The text of each source that has secrets, before they were masked. */
-const originals = new WeakMap<Source, string>();
-
 /** Parses each file once, although a call can be evaluated for each node. */
 export function createJsonFiles(host: CompilerHost, report: Report): JsonFiles {
   const files = new Map<string, JsonFile | undefined>();
@@ -76,9 +75,9 @@ export function createJsonFiles(host: CompilerHost, report: Report): JsonFiles {
     if (!files.has(names.uri)) files.set(names.uri, parseFile(request, names, report));
     const file = files.get(names.uri);
     if (file === undefined) return undefined;
-    const source = sourcesOf(call).get(names.uri) ?? { ...names, text: file.shown, readBy: call };
+    const source =
+      sourcesOf(call).get(names.uri) ?? maskedSource({ ...names, text: file.shown, readBy: call }, file.text);
     sourcesOf(call).set(names.uri, source);
-    if (file.shown !== file.text) originals.set(source, file.text);
     const values = valuesOf(source);
     if (!values.has(pointer)) values.set(pointer, select(file, source, request, lookups, report));
     return values.get(pointer);
@@ -106,7 +105,7 @@ function parseFile(
   }
   try {
     const root = locateJson(text, maxJsonDepth);
-    return { root, text, shown: mask(text, secretsIn(root)) };
+    return { root, text, shown: maskSecrets(text, root) };
   } catch (error) {
     if (!(error instanceof JsonError)) throw error;
     const shown = maskValues(text);
@@ -125,50 +124,11 @@ function adviceOn(error: JsonError, path: string): string {
     : "convert the file to JSON first, for example with `ansible-inventory --list` or `terraform output -json`";
 }
 
-/** Adds to `found`, in source order. Not even a diagnostic about one of these values shows it. */
-function secretsIn(node: JsonNode, found: JsonNode[] = []): readonly JsonNode[] {
-  if (node.kind === "scalar") {
-    if (typeof node.value === "string" && hasPassword(node.value)) found.push(node);
-  } else if (node.kind === "list") {
-    for (const item of node.items) secretsIn(item, found);
-  } else {
-    const isOutput = isSensitive(node);
-    for (const { key, value } of node.entries) {
-      if (isOutput ? key === "value" : isRelatedToPasswords(key)) found.push(value);
-      else secretsIn(value, found);
-    }
-  }
-  return found;
-}
-
-function mask(text: string, parts: readonly JsonNode[]): string {
-  const pieces = parts.map(
-    ({ start, end }, index) =>
-      text.slice(parts[index - 1]?.end ?? 0, start) + text.slice(start, end).replaceAll(/[^\s"]/g, "*"),
-  );
-  return pieces.join("") + text.slice(parts.at(-1)?.end ?? 0);
-}
-
 /** Indexed, because each node can look up its own key. */
 const entriesOf = memoize(
   (node: JsonNode): ReadonlyMap<string, readonly JsonEntry[]> =>
     new Map(groupBy(node.kind === "map" ? node.entries : [], ({ key }) => key)),
 );
-
-function fieldOf(node: JsonNode, key: string): JsonNode | undefined {
-  return node.kind === "map" ? node.entries.find((entry) => entry.key === key)?.value : undefined;
-}
-
-/** The value in an output of `terraform output -json`: `{ "sensitive": false, "type": …, "value": … }`. */
-function outputOf(node: JsonNode): JsonNode | undefined {
-  const isOutput = node.kind === "map" && node.entries.every(({ key }) => ["value", "type", "sensitive"].includes(key));
-  return isOutput ? fieldOf(node, "value") : undefined;
-}
-
-function isSensitive(node: JsonNode): boolean {
-  const flag = outputOf(node) && fieldOf(node, "sensitive");
-  return flag?.kind === "scalar" && flag.value === true;
-}
 
 /** Follows the keys of the pointer, and converts the value that they lead to. */
 function select(
@@ -205,8 +165,7 @@ function select(
   }
 
   function convert(node: JsonNode): Datum | undefined {
-    // `ansible-inventory` wraps the strings that come from an inventory plugin.
-    const unsafe = node.kind === "map" ? fieldOf(node, "__ansible_unsafe") : undefined;
+    const unsafe = unsafeValueOf(node);
     if (unsafe !== undefined) return convert(unsafe);
     const span = headOf(node);
     if (node.kind === "list") {
@@ -333,10 +292,4 @@ function missingKey(key: string, node: JsonNode, place: Span, { path, argument }
     known.length === 0 ? "the object is empty; generate the file again" : `available keys: ${formatKeys(node)}`;
   const fix = instead === undefined ? undefined : replaceText(span, instead);
   return diagnose(jsonInvalid, span, { message, label: didYouMean(instead, "unknown key"), help }, { related, fix });
-}
-
-/** The original text of a value that diagnostics show masked. Undefined for any other span. */
-export function maskedText(span: Span): string | undefined {
-  const written = originals.get(span.source)?.slice(span.start, span.end);
-  return written === spanText(span) ? undefined : written;
 }

@@ -16,7 +16,8 @@ import type {
   ValueSyntax,
   WordSyntax,
 } from "../../syntax/syntax.ts";
-import type { Span } from "../../text/source.ts";
+import type { Source, Span } from "../../text/source.ts";
+import { memoize } from "../../../support/memoize.ts";
 import { referenceCycle, unknownName } from "../codes.ts";
 import type { Declarations } from "../names/declarations.ts";
 import type { Findings } from "../names/findings.ts";
@@ -25,6 +26,7 @@ import { reportTwice } from "./blocks.ts";
 import { functionNamed, type CallContext, type MissingSecret, type SecretUse } from "./functions.ts";
 import type { CompilerHost } from "./compiler-host.ts";
 import { createJsonFiles, type NodeLookup } from "./json-file.ts";
+import { maskedText } from "./json-secrets.ts";
 import { interpolateNode, type NodeView } from "./node-view.ts";
 import { namedPassword, notedPasswords, withName } from "./passwords.ts";
 import { createSizeLimiter } from "./size-limit.ts";
@@ -145,12 +147,20 @@ function resolveString(string: StringSyntax, scope: Scope, context: Context): Da
 }
 
 /** For `"${node.cpus}"` or `"${node.mem}GB"`, an invalid value is a mistake in the JSON file that has the label, if one does. */
-function labelInJson({ parts: [label, unit, other] }: StringSyntax, { node }: Scope): Span | undefined {
+function labelInJson(string: StringSyntax, { node }: Scope): Span | undefined {
+  const [label, unit, other] = string.parts;
   if (label?.kind !== "interpolation" || !label.path.startsWith("node.") || other !== undefined) return undefined;
   if (unit !== undefined && (unit.kind !== "text" || !/^[A-Za-z%]+$/.test(unit.text))) return undefined;
   const span = node?.valueSpan?.(label.path.slice("node.".length));
-  return span?.source.readBy === undefined ? undefined : span;
+  if (span?.source.readBy === undefined) return undefined;
+  if (node?.entry !== undefined) return span;
+  // For a label such as `cpus = json(…)`, the `allow` comment goes where the label is used. Only the call's own source has masks.
+  return maskedText(span) === undefined ? { ...span, source: sourceReadBy(string)(span.source) } : undefined;
 }
+
+const sourceReadBy = memoize(({ span }: StringSyntax) =>
+  memoize((source: Source): Source => ({ ...source, readBy: span })),
+);
 
 /** A string with only an interpolation of a label that is a list, such as `"${node.ports}"`, is that list. */
 function interpolateList(part: InterpolationSyntax, span: Span, { node }: Scope, context: Context): Datum | undefined {

@@ -370,3 +370,76 @@ client operators at 10.9.0.0/24 { uses = [masters, tasks] }`;
     expect(found(staging(`${addresses} { ${labels} }`, { a1, a2 }, base))).toEqual([]);
   });
 });
+
+describe("several changes to nodes from data", () => {
+  const repoint = 'amend node * from json("staging.json")';
+  const staged = "a1=10.1.1.1 a2=10.1.1.2 a10=10.1.1.10 m1=10.1.0.1 m2=10.1.0.2 m3=10.1.0.3";
+  const written = `${head}node m[1..3] at 10.0.0.[1..3] { role = master }\nensemble main on m*\nmasters on m*\nagents on *`;
+
+  test.each([
+    ["drop node *", prod],
+    ["drop node a*\ndrop node m?", prod],
+    ["drop node m[1..3]", written],
+  ])("`%s` keeps the nodes that replace the dropped ones", (drop, base) => {
+    expect(nodesOf(staging(`${drop}\nnode * from json("staging.json")`, hosts, base))).toBe(staged);
+  });
+
+  test("a dropped node can't be amended", () => {
+    const changes = `${repoint}\namend node a1 { cpus = 8 }`;
+    expect(found(staging(changes, hosts, `${prod}drop node a1`))).toEqual(["amend-invalid s.mesos a1"]);
+  });
+
+  test("the last `at` applies", () => {
+    const data = Object.fromEntries(
+      Object.entries(hosts).map(([name, host]) => [name, { ...host, dns: `${name}.prod.example` }]),
+    );
+    const base = `${prod}amend node * at "\${node.dns}"`;
+    expect(nodesOf(staging(`${repoint} at "\${node.ip}"`, data, base))).toBe(staged);
+  });
+
+  test("the block overrides the entries if the base is handwritten", () => {
+    expect(nodesOf(staging(`${repoint} { pool = s }`, hosts, written), "pool")).toBe("a1=s a2=s a10=s m1=s m2=s m3=s");
+  });
+
+  test.each([
+    ["amend node a2 { ip = 10.0.1.9 }", "`amend node a2 at 10.0.1.9`"],
+    ["amend node m2 { observer = true }", "`observers = m2`"],
+  ])("`%s` is reported as only a label", (change, help) => {
+    expect(analyzed(prod + change).diagnostics.map((each) => inWords(each).help)).toEqual([
+      expect.stringContaining(help),
+    ]);
+  });
+});
+
+test("the values that a selector could match are listed without passwords", () => {
+  const { diagnostics } = analyzed(`${prod}client kafka at url = x`, withA2({ url: "https://u:hunter2@x/" }));
+  expect(printText(diagnostics)).toContain("the values of `url` are https://(secret)@x/");
+});
+
+test("a fix adds no server whose name has an ID that is in use", () => {
+  const data = { m1: "10.0.0.1", m2: "10.0.0.2", x1: "10.0.0.3" };
+  const { diagnostics } = analyzed(`${head}node * from json("h.json")\nensemble main on m*`, data);
+  expect(diagnostics.map(({ code }) => code.code)).toContain("ensemble-even");
+  expect(printText(diagnostics)).not.toContain("on m*, x1");
+});
+
+describe("an `allow` comment about a value in a JSON file", () => {
+  const servers = `${head}node zk[1..3] at 10.0.0.[1..3]`;
+  const allow = "# mesosc: allow myid-range running\n";
+
+  test("covers only its own call", () => {
+    const data = Object.fromEntries([1, 2, 3, 4, 5, 6, 7].map((number) => [`zk${number}`, 300 + number]));
+    const ids = Object.keys(data).map((name) => `${name}: json("h.json#/${name}"),\n`);
+    const text = (lines: readonly string[]) =>
+      `${servers.replaceAll("3]", "7]")}\nensemble main on * { ids = {\n${lines.join("")}} }`;
+    expect(found(analyzed(text(ids.map((line) => allow + line)), data))).toEqual([]);
+    expect(found(analyzed(text([allow, ...ids]), data))).toHaveLength(6);
+  });
+
+  test("goes where a handwritten node's label is used", () => {
+    const text = (comment: string) =>
+      `${servers} {\nimage = json("h.json")\n${comment}os = "\${node.image}"\n}\nensemble main on *`;
+    expect(found(analyzed(text(""), "debian14"))).toEqual(['version-newer h.json "debian14"']);
+    expect(found(analyzed(text("# mesosc: allow version-newer tested\n"), "debian14"))).toEqual([]);
+  });
+});
