@@ -48,6 +48,16 @@ export function offer(...alternatives: readonly (Resize | undefined)[]): Omit<Pr
   return { help: possible.map(({ help }) => help).join("\nor "), fix, otherFix };
 }
 
+/** Where the user adds a member by hand: "after `on`", or "with `role = master` to hosts.json". */
+export function whereToAdd({ members, syntax }: Role): string {
+  for (const { node, span } of members) {
+    const term = syntax.selector?.terms.find((each) => each.span === span);
+    if (node.entry === undefined || term === undefined || !isOpenEnded(term)) continue;
+    return `${term.label === undefined ? "that matches" : "with"} \`${spanText(span)}\` to ${node.entry.source.name}`;
+  }
+  return "after `on`";
+}
+
 /** Adds `count` declared nodes at the end of the selector. */
 export function addNodes(role: Role, count: number, cluster: Cluster): Resize | undefined {
   const selector = editableSelector(role);

@@ -1,6 +1,6 @@
 // framework-single: a framework without a standby instance.
 import { declareCheck } from "../check.ts";
-import { addNodes, offer } from "../resize.ts";
+import { addNodes, offer, whereToAdd } from "../resize.ts";
 import { selectorSpan } from "../../model/spans.ts";
 import { zkUses } from "../../model/clients/zk-uses.ts";
 
@@ -31,7 +31,7 @@ framework chronos on m1 { http_port = 4400  zk_path = "/chronos" }
         span: selectorSpan(framework),
         message: `framework ${framework.name} runs only on ${only.node.name}: if that node is down, no other instance takes over`,
         label: "no standby",
-        help: "add a second node after `on` as a standby",
+        help: `add a second node ${whereToAdd(framework)} as a standby`,
         ...offer(addNodes(framework, 1, cluster)),
       };
     }

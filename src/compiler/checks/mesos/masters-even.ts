@@ -3,7 +3,7 @@ import { describeEvenCount, majority, toleratedFailures } from "../../model/vote
 import { formatList } from "../../diagnostics/wording.ts";
 import { nodeNames } from "../../model/role-title.ts";
 import { declareCheck } from "../check.ts";
-import { addNodes, leaveOutLast, leaveOutStray, offer } from "../resize.ts";
+import { addNodes, leaveOutLast, leaveOutStray, offer, whereToAdd } from "../resize.ts";
 import { selectorSpan } from "../../model/spans.ts";
 import { existingFilesAt } from "../../diagnostics/spell.ts";
 
@@ -32,7 +32,7 @@ masters on m[1..4]
       label: describeEvenCount(count, "masters"),
       help: existingFilesAt(masters)
         ? adviceWithQuorum(count)
-        : `add another node after \`on\`: ${count + 1} masters tolerate ${toleratedFailures(count + 1)}`,
+        : `add another node ${whereToAdd(masters)}: ${count + 1} masters tolerate ${toleratedFailures(count + 1)}`,
       ...offer(leaveOutStray(masters, cluster), addNodes(masters, 1, cluster), fewer),
     };
   },

@@ -443,3 +443,9 @@ describe("an `allow` comment about a value in a JSON file", () => {
     expect(found(analyzed(text("# mesosc: allow version-newer tested\n"), "debian14"))).toEqual([]);
   });
 });
+
+test("the advice for an even number of servers names the data", () => {
+  const { diagnostics } = analyzed(prod, { m1: hosts.m1, m2: hosts.m2, a1: hosts.a1 });
+  const advice = expect.stringContaining("with `role = master` to h.json") as string;
+  expect(diagnostics.map((each) => inWords(each).help)).toEqual([advice, advice]);
+});
