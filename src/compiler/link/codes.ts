@@ -383,6 +383,26 @@ node m[1..3] at json("hosts.json#/mastres")
   ...fromWords,
 });
 
+export const labelInconsistent = declare<Words>({
+  code: "label-inconsistent",
+  severity: "warning",
+  title: "label values that differ only in case",
+  why: `Labels are compared exactly. A selector such as \`gpu = true\` skips a node whose data says \`True\`, and servers in the racks \`r1\` and \`R1\` seem to survive the loss of one rack.`,
+  complete: true,
+  bad: `
+cluster prod
+node * from $hosts
+ensemble main on pool = zk, zk3
+let hosts = {
+  zk1: { ip: 10.0.0.1, pool: zk },
+  zk2: { ip: 10.0.0.2, pool: zk },
+  zk3: { ip: 10.0.0.3, pool: ZK },
+                             ^^ did you mean \`zk\`?
+}`,
+  good: ["pool: ZK", "pool: zk"],
+  ...fromWords,
+});
+
 export const labelUnused = declare<Words>({
   code: "label-unused",
   severity: "warning",

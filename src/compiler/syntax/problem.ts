@@ -412,7 +412,7 @@ export function labelOperator(text: string, selector: string): Problem {
 
 /** `on a* where rack = r1`, or `on role = agent and rack = r1`. */
 export function labelFilter(text: string, term: string): Problem {
-  const help = `to configure those nodes, put \`on ${excerpt(term)} { … }\` in the role's block; to leave out the others, use \`except\``;
+  const help = `to configure those nodes, put \`on ${excerpt(term)} { … }\` inside the block of the first condition; to leave out the others, use \`except\``;
   return { message: `a selector can't require two conditions: ${quote(text)}`, label: "second condition", help };
 }
 

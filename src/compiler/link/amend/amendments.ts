@@ -17,6 +17,7 @@ import { mergeDeclarations, selectorText } from "./merge.ts";
 import {
   changedAsWhole,
   findDataDeclarations,
+  forOtherData,
   hasData,
   type DeclarationChanges,
   type NodeChange,
@@ -30,7 +31,7 @@ export interface History {
   /** Undefined if it was dropped. */
   result: DeclarationSyntax | undefined;
   /** For `node … from`: the changes to its nodes, which can be applied only once the data is read. */
-  readonly nodeChanges: NodeChange[];
+  nodeChanges: NodeChange[];
 }
 
 /** Has an entry for each declaration that was changed or has `nodeChanges`, and for each valid `amend` and `drop`. */
@@ -77,8 +78,7 @@ function apply(change: DeclarationSyntax, history: History, report: Report): voi
   else if (hasData(change)) {
     // The block of a declaration has defaults for the entries, whereas that of an amendment overrides them.
     history.result = mergeDeclarations(original, { ...change, block: undefined }, report);
-    // What the included files have changed in the other data may not exist in this data.
-    for (const each of history.nodeChanges) each.mustMatch &&= each.syntax.span.source === change.span.source;
+    history.nodeChanges = history.nodeChanges.flatMap((each) => forOtherData(each, change.span.source));
     // Its block and its `at` also override the earlier changes to single nodes.
     if (change.block !== undefined || change.addresses.length > 0)
       history.nodeChanges.push({ syntax: change, mustMatch: false });

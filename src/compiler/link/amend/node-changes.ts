@@ -21,7 +21,7 @@ import { isDrop } from "./heads.ts";
 export interface NodeChange {
   readonly syntax: NodeSyntax;
   /** Whether it is an error if the data lacks one of its nodes. */
-  mustMatch: boolean;
+  readonly mustMatch: boolean;
   /** Set once a `drop` has removed an inherited node. The nodes that its own file declares are then the replacements, and stay. */
   dropsInherited?: boolean;
 }
@@ -63,6 +63,15 @@ export function findDataDeclarations<History extends Declared>(
   return [...all].filter(({ written: [{ span }], result }) => {
     return result !== undefined && (span.source === change.span.source || included.has(span.source));
   });
+}
+
+/**
+ * What remains of a change once `file` replaces the data. Production's `drop node a4` is about production's host, even if staging has
+ * an a4 too. A wildcard is a rule for any data, but may match nothing in it.
+ */
+export function forOtherData(change: NodeChange, file: Source): readonly NodeChange[] {
+  if (change.syntax.span.source === file) return [change];
+  return expandNodePattern(change.syntax).some(isGlob) ? [{ ...change, mustMatch: false }] : [];
 }
 
 /** Of the declarations whose pattern matches that of a change, those that it doesn't change node by node. */

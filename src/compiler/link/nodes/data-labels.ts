@@ -1,12 +1,16 @@
 // Reports the fields in the data of nodes that were probably meant to have an effect, but have none. Most unused fields are
 // meant for other tools, so far fewer are reported than in a node's block (labels.ts).
+import { groupsOfSeveral } from "../../../support/group-by.ts";
 import type { Report } from "../../catalog/value-type.ts";
 import { diagnose, type Words } from "../../diagnostics/code.ts";
 import { mistyped } from "../../diagnostics/nearest.ts";
+import { isPasswordKey } from "../../diagnostics/source-passwords.ts";
 import { didYouMean } from "../../diagnostics/wording.ts";
 import { failureDomainFor, failureDomains } from "../../model/failure-domains.ts";
 import { roleTitle } from "../../model/role-title.ts";
-import { labelUnused } from "../codes.ts";
+import { excerpt } from "../../syntax/problem.ts";
+import type { Span } from "../../text/source.ts";
+import { labelInconsistent, labelUnused } from "../codes.ts";
 import type { Declared } from "../keys/destinations.ts";
 import { contradictsId, listLabeledIds, possibleServerId } from "./labels.ts";
 import { describeMembership, readIntent } from "./membership-labels.ts";
@@ -25,12 +29,42 @@ export function checkDataLabels(
   const fields = new Set(
     [...new Set(fromData.map(({ entry }) => entry?.allFields))].flatMap((all) => [...(all ?? [])]),
   );
+  for (const key of isUsed) if (fields.has(key) && !isPasswordKey(key)) reportCaseVariants(key, fromData, report);
+  // A used key that no node has is itself the misspelling, and has an error.
+  const knownKeys = usedKeys.filter((key) => fromData.some(({ node }) => node.settings.has(key)));
   for (const key of [...fields].filter((field) => !isUsed.has(field)).slice(0, maxFields)) {
     const owners = fromData.filter(({ node, block }) => node.settings.has(key) && !block.settings.has(key));
     const finding =
-      findMisnamed(key, usedKeys, owners) ?? findServerId(key, owners, declared) ?? findObserver(key, owners, declared);
+      findMisnamed(key, knownKeys, owners) ??
+      findServerId(key, owners, declared) ??
+      findObserver(key, owners, declared);
     const span = finding?.draft.node.settings.get(key)?.span;
     if (finding !== undefined && span !== undefined) report(diagnose(labelUnused, span, finding.words));
+  }
+}
+
+/** `R1` beside `r1` is another rack, and `on gpu = true` doesn't match `True`. The less common spelling is reported. */
+function reportCaseVariants(key: string, drafts: readonly NodeDraft[], report: Report): void {
+  const firsts = new Map<string, { readonly text: string; readonly span: Span; count: number }>();
+  for (const { node } of drafts) {
+    const label = node.settings.get(key);
+    if (label === undefined) continue;
+    for (const text of label.items ?? [label.text]) {
+      const first = firsts.get(text) ?? { text, span: label.span, count: 0 };
+      firsts.set(text, first);
+      first.count += 1;
+    }
+  }
+  for (const variants of groupsOfSeveral([...firsts.values()], ({ text }) => text.toLowerCase()).values()) {
+    const [usual, ...others] = variants.sort((left, right) => right.count - left.count);
+    for (const { text, span } of others) {
+      const words = {
+        message: `the values \`${excerpt(text)}\` and \`${excerpt(usual.text)}\` of the label \`${key}\` differ only in case`,
+        label: didYouMean(excerpt(usual.text), undefined),
+        help: "use one spelling, because selectors and failure domains treat them as different values",
+      };
+      report(diagnose(labelInconsistent, span, words));
+    }
   }
 }
 
@@ -47,11 +81,14 @@ interface Finding {
 function findMisnamed(key: string, usedKeys: readonly string[], owners: readonly NodeDraft[]): Finding | undefined {
   const domain = failureDomainFor(key);
   const meant = domain ?? mistyped(key, usedKeys);
-  const draft = meant === undefined ? undefined : owners.find(({ node }) => !node.settings.has(meant));
+  // A default in the declaration's block would hide the misspelling.
+  const lacks = ({ node }: NodeDraft, label: string): boolean =>
+    node.settings.get(label)?.span.source !== node.entry?.source;
+  const draft = meant === undefined ? undefined : owners.find((owner) => lacks(owner, meant));
   if (draft === undefined) return undefined;
   const message =
     domain === undefined
-      ? `nothing refers to the label \`${key}\`, and ${draft.node.name} lacks the label \`${meant}\``
+      ? `nothing refers to the label \`${key}\`, and the entry of ${draft.node.name} lacks \`${meant}\``
       : `\`${key}\` isn't a failure domain, so mesosc doesn't check that quorums survive the loss of a ${domain}`;
   const help = `rename the field, or add \`{ ${meant} = "\${node.${key}}" }\` to the \`node\` declaration`;
   return { draft, words: { message, label: didYouMean(meant, undefined), help } };

@@ -139,8 +139,26 @@ function describeLabel(label: Label, guesses: Guesses, context: Context): (Words
     describeRoleLabel(label, guesses.roleSetting, context) ??
     describeDomain(key, guesses.failureDomain, block) ??
     describeFirewall(key, guesses.firewallSetting, block) ??
-    describePlatform(key, value, block, context.targets)
+    describePlatform(key, value, block, context.targets) ??
+    describeAmendment(label, guesses.roleSetting)
   );
+}
+
+/** A label in `amend node a3 { … }` is meant to change something, whereas one in a declaration may only document the node. */
+function describeAmendment({ key, keySpan, syntax, drafts }: Label, setting: string | undefined): Words | undefined {
+  const [draft] = drafts;
+  const isDeclared = syntax.block?.items.some((item) => item.kind === "setting" && item.key.span === keySpan);
+  if (draft?.entry === undefined || isDeclared === true) return undefined;
+  const message = `this amendment of \`${key}\` has no effect, because nothing refers to that label`;
+  if (setting !== undefined) {
+    const help = `to configure a role on this node, write \`on ${draft.node.name} { ${setting} = … }\` in the role's block`;
+    return { message, label: "only a label", help };
+  }
+  const near = nearest(
+    key,
+    [...draft.node.settings.keys()].filter((other) => other !== key),
+  );
+  return { message, label: didYouMean(near, "only a label"), nearest: near };
 }
 
 /**

@@ -112,13 +112,17 @@ function parseFile(
     const start = Math.min(error.offset, text.trimEnd().length - 1);
     const span = { source: { ...names, text: shown, readBy: call }, start, end: start + 1 };
     const help =
-      conflictIn(text) === undefined ? adviceOn(error, path) : "resolve the merge conflict, or generate the file again";
+      conflictIn(text) === undefined
+        ? adviceOn(error, path, text)
+        : "resolve the merge conflict, or generate the file again";
     return report(diagnose(jsonInvalid, span, { message: `invalid JSON: ${error.message}`, label: "not JSON", help }));
   }
 }
 
-function adviceOn(error: JsonError, path: string): string {
+function adviceOn(error: JsonError, path: string, text: string): string {
   if (error instanceof JsonDepthError) return adviceOnSize;
+  const isCutOff = /^\s*[[{]/.test(text.slice(0, 100)) && !/[\]}]/.test(text.slice(error.offset));
+  if (isCutOff) return "the file is incomplete; generate it again";
   return /\.json$/i.test(path)
     ? "JSON has no comments, single quotes or trailing commas; if a command writes the file, check that it prints only JSON"
     : "convert the file to JSON first, for example with `ansible-inventory --list` or `terraform output -json`";

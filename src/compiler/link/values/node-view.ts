@@ -33,7 +33,7 @@ export function interpolateNode(
   { report, note }: Pick<Findings, "report" | "note">,
 ): string | undefined {
   if (node === undefined) {
-    const advice = "this setting applies to all nodes; `node.` is available only in roles and node blocks";
+    const advice = "this setting has one value for all nodes, so it can't refer to a node";
     const data = { what: "variable", names: [part.path], nearest: undefined, advice };
     return report(diagnose(unknownName, part.span, data));
   }

@@ -449,3 +449,33 @@ test("the advice for an even number of servers names the data", () => {
   const advice = expect.stringContaining("with `role = master` to h.json") as string;
   expect(diagnostics.map((each) => inWords(each).help)).toEqual([advice, advice]);
 });
+
+describe("a label that silently misses its purpose", () => {
+  test.each([
+    ["amend node a2 { cpu = 8 }", hosts, "label-unused cluster.mesos cpu"],
+    ["amend node a2 { gc_delay = 1d }", hosts, "label-unused cluster.mesos gc_delay"],
+    ["client kafka at pool = a", { ...hosts, a10: { ...hosts.a10, pool: "A" } }, 'label-inconsistent h.json "A"'],
+  ])("is reported: %s", (more, data, expected) => {
+    expect(found(analyzed(prod + more, data))).toEqual([expected]);
+  });
+
+  test("is reported although the block has a default", () => {
+    const text = prod.replace('.json")', '.json") { cpus = 8 }');
+    expect(found(analyzed(text, withA2({ cpus: undefined, cpu: 64 })))).toEqual(["label-unused h.json 64"]);
+  });
+
+  test("isn't blamed on the data if the cluster file misspells it", () => {
+    expect(found(analyzed(prod.replace("node.cpus", "node.cpu")))).toEqual(["unknown-name cluster.mesos ${node.cpu}"]);
+  });
+});
+
+test("an environment with its own data inherits the rules for all hosts, but not the changes to the base's hosts", () => {
+  const base = `${prod}drop node a1\namend node a2 { cpus = 8 }\namend node a1? { cpus = 4 }`;
+  const analysis = staging('amend node * from json("staging.json")', hosts, base);
+  expect(nodesOf(analysis, "cpus")).toBe("a1=64 a2=64 a10=4 m1=- m2=- m3=-");
+});
+
+test("a file that is cut off gets the advice to generate it again", () => {
+  const { diagnostics } = analysisOf(prod, { otherFiles: { "h.json": JSON.stringify(hosts).slice(0, 60) } });
+  expect(diagnostics.map((each) => inWords(each).help)).toEqual(["the file is incomplete; generate it again"]);
+});
