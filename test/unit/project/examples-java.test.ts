@@ -13,8 +13,8 @@ import { targets } from "../../helpers/init.ts";
 const root = join(import.meta.dirname, "../../..");
 const read = (path: string): string => readFileSync(join(root, path), "utf8");
 
-function javaProblems(files: Files): readonly string[] {
-  const { cluster, diagnostics } = analysisOf(files, { withoutSecrets: true, otherFiles: exampleData });
+function javaProblems(files: Files, otherFiles = exampleData): readonly string[] {
+  const { cluster, diagnostics } = analysisOf(files, { withoutSecrets: true, otherFiles });
   expect(membersOf(cluster?.roles ?? [])).not.toEqual([]);
   return diagnostics.map(({ code }) => code.code).filter((code) => ["java-unsupported", "jvm-refused"].includes(code));
 }
@@ -23,7 +23,10 @@ const clusterFiles = fastGlob
   .sync(["docs/examples/**/*.mesos", "fixtures/walkthrough/*.mesos", "site/*.mesos"], { cwd: root })
   .filter((path) => /^(?:ensemble|framework) /m.test(read(path)));
 
-test.each(clusterFiles)("%s", (path) => expect(javaProblems(read(path))).toEqual([]));
+test.each(clusterFiles)("%s", (path) => {
+  const data = path.startsWith("site/") ? { "hosts.json": read("site/hosts.json") } : exampleData;
+  expect(javaProblems(read(path), data)).toEqual([]);
+});
 
 test.each(shownClusters())("$name", ({ text }) => expect(javaProblems(text)).toEqual([]));
 

@@ -2,16 +2,17 @@
 // meant for other tools, so far fewer are reported than in a node's block (labels.ts).
 import { groupsOfSeveral } from "../../../support/group-by.ts";
 import type { Report } from "../../catalog/value-type.ts";
-import { diagnose, type Words } from "../../diagnostics/code.ts";
+import { diagnose, replaceText, type Words } from "../../diagnostics/code.ts";
 import { mistyped } from "../../diagnostics/nearest.ts";
 import { isPasswordKey } from "../../diagnostics/source-passwords.ts";
 import { didYouMean } from "../../diagnostics/wording.ts";
 import { failureDomainFor, failureDomains } from "../../model/failure-domains.ts";
 import { roleTitle } from "../../model/role-title.ts";
 import { excerpt } from "../../syntax/problem.ts";
-import type { Span } from "../../text/source.ts";
+import { spanText, type Span } from "../../text/source.ts";
 import { labelInconsistent, labelUnused } from "../codes.ts";
 import type { Declared } from "../keys/destinations.ts";
+import { asValue } from "./label-selectors.ts";
 import { contradictsId, listLabeledIds, possibleServerId } from "./labels.ts";
 import { describeMembership, readIntent } from "./membership-labels.ts";
 import type { NodeDraft, Nodes } from "./nodes.ts";
@@ -63,7 +64,9 @@ function reportCaseVariants(key: string, drafts: readonly NodeDraft[], report: R
         label: didYouMean(excerpt(usual.text), undefined),
         help: "use one spelling, because selectors and failure domains treat them as different values",
       };
-      report(diagnose(labelInconsistent, span, words));
+      // An item of a list has no span of its own.
+      const fix = spanText(span) === text ? replaceText(span, asValue(usual.text)) : undefined;
+      report(diagnose(labelInconsistent, span, words, { fix }));
     }
   }
 }

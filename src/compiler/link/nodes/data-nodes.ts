@@ -25,9 +25,8 @@ import { maskedText } from "../values/json-secrets.ts";
 import { languageSetting } from "../values/language-settings.ts";
 import { invalid, type NodeView } from "../values/node-view.ts";
 import { assignAddresses, type AddressMaps } from "./node-addresses.ts";
-import { noLabels, readLabel, readNodeBlock, type Labels, type NodeContext } from "./node-blocks.ts";
+import { noLabels, readLabel, readNodeBlock, type DeclaredNode, type Labels, type NodeContext } from "./node-blocks.ts";
 import { addressOfEntry, diagnoseEntry, fieldsOf, type DataEntry } from "./node-data.ts";
-import type { DeclaredNode } from "./nodes.ts";
 
 export interface DataContext extends NodeContext {
   /** The paths of all interpolations, and `node.KEY` for each label in a selector. */

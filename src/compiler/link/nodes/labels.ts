@@ -144,11 +144,11 @@ function describeLabel(label: Label, guesses: Guesses, context: Context): (Words
   );
 }
 
-/** A label in `amend node a3 { … }` is meant to change something, whereas one in a declaration may only document the node. */
+/** A new label in `amend node a3 { … }` is meant to change something, whereas one in a declaration may only document the node. */
 function describeAmendment({ key, keySpan, syntax, drafts }: Label, setting: string | undefined): Words | undefined {
   const [draft] = drafts;
   const isDeclared = syntax.block?.items.some((item) => item.kind === "setting" && item.key.span === keySpan);
-  if (draft?.entry === undefined || isDeclared === true) return undefined;
+  if (draft?.entry === undefined || isDeclared === true || draft.entry.allFields.has(key)) return undefined;
   const message = `this amendment of \`${key}\` has no effect, because nothing refers to that label`;
   if (setting !== undefined) {
     const help = `to configure a role on this node, write \`on ${draft.node.name} { ${setting} = … }\` in the role's block`;

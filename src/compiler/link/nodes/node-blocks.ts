@@ -4,9 +4,10 @@ import { plainText, type Datum } from "../../catalog/datum.ts";
 import { rejectValue } from "../../catalog/types/text.ts";
 import { allOf, type Report } from "../../catalog/value-type.ts";
 import { diagnose } from "../../diagnostics/code.ts";
-import type { NodeSetting } from "../../model/cluster.ts";
+import type { Address, NodeSetting } from "../../model/cluster.ts";
 import { failureDomains } from "../../model/failure-domains.ts";
 import type { BlockSyntax } from "../../syntax/syntax.ts";
+import type { Span } from "../../text/source.ts";
 import { readBlock, type Block, type Entry } from "../values/blocks.ts";
 import { languageSetting, sectionsIn } from "../values/language-settings.ts";
 import { invalid, type NodeView } from "../values/node-view.ts";
@@ -21,6 +22,17 @@ export interface Labels {
   readonly settings: ReadonlyMap<string, NodeSetting>;
   /** The keys whose value was rejected with an error. */
   readonly invalidKeys: ReadonlySet<string>;
+}
+
+/** A node whose values haven't been read yet. */
+export interface DeclaredNode {
+  readonly name: string;
+  readonly nameSpan: Span;
+  readonly block: Block;
+  /** These two are set for a node from data. */
+  readonly entry?: NodeView["entry"];
+  readonly labels?: Labels;
+  readonly readAddress: (view: NodeView) => Address | typeof invalid | undefined;
 }
 
 export const noLabels: Labels = { settings: new Map(), invalidKeys: new Set() };

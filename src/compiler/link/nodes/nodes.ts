@@ -16,7 +16,7 @@ import { memoize } from "../../../support/memoize.ts";
 import { plainText, type DatumKey } from "../../catalog/datum.ts";
 import type { Report } from "../../catalog/value-type.ts";
 import { diagnose, type Diagnostic } from "../../diagnostics/code.ts";
-import type { Address, Node } from "../../model/cluster.ts";
+import type { Node } from "../../model/cluster.ts";
 import type { FileSyntax, NodeSyntax, WordSyntax } from "../../syntax/syntax.ts";
 import { excerpt } from "../../syntax/problem.ts";
 import { partOf, type Span } from "../../text/source.ts";
@@ -39,7 +39,7 @@ import {
   noLabels,
   readNodeBlock,
   withLabels,
-  type Labels,
+  type DeclaredNode,
   type NodeContext,
 } from "./node-blocks.ts";
 import { readNodeData } from "./node-data.ts";
@@ -53,17 +53,6 @@ export interface NodeDraft {
   /** Keys of the block, or `address`, whose value was rejected with an error. */
   readonly invalidKeys: ReadonlySet<string>;
   readonly entry: NodeView["entry"];
-}
-
-/** A node whose values haven't been read yet. */
-export interface DeclaredNode {
-  readonly name: string;
-  readonly nameSpan: Span;
-  readonly block: Block;
-  /** These two are set for a node from data. */
-  readonly entry?: NodeView["entry"];
-  readonly labels?: Labels;
-  readonly readAddress: (view: NodeView) => Address | typeof invalid | undefined;
 }
 
 export interface Nodes {

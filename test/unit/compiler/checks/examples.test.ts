@@ -31,6 +31,7 @@ const fixable: readonly string[] = [
   "interpolation-missing",
   "invalid-escape",
   "json-invalid",
+  "label-inconsistent",
   "label-unused",
   "look-alike-character",
   "masters-even",

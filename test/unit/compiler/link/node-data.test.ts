@@ -385,8 +385,8 @@ describe("several changes to nodes from data", () => {
   });
 
   test("a dropped node can't be amended", () => {
-    const changes = `${repoint}\namend node a1 { cpus = 8 }`;
-    expect(found(staging(changes, hosts, `${prod}drop node a1`))).toEqual(["amend-invalid s.mesos a1"]);
+    const changes = `${repoint}\ndrop node a1\namend node a1 { cpus = 8 }`;
+    expect(found(staging(changes))).toEqual(["amend-invalid s.mesos a1"]);
   });
 
   test("the last `at` applies", () => {
