@@ -28,6 +28,7 @@ export const fixExceptions: Readonly<Record<string, readonly FixException[]>> = 
     "role-conflict",
     "secret-interpreted",
     "secret-shared",
+    "selector-ambiguous",
     ["setting-fatal", /a power of two/],
     "unterminated-string",
     ["unused-declaration", /has no role/],
