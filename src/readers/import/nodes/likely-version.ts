@@ -1,7 +1,7 @@
 // Infers versions and the operating system from the daemons' configuration when no file states them. The evidence is each
 // daemon's options, its init system, and the paths at which it is installed.
 import { findNewerSyntax, listServers } from "../../../compiler/record/server-line.ts";
-import type { DaemonTarget, Platform, Targets } from "../../../compiler/targets/target.ts";
+import type { DaemonTarget, LayoutFacts, Platform, Targets } from "../../../compiler/targets/target.ts";
 import { bundledVersions } from "../../hosts/containers/container-images.ts";
 import type { ConfiguredOption } from "../../hosts/daemon-arguments.ts";
 import { resolveOption } from "../../hosts/resolve-option.ts";
@@ -74,7 +74,8 @@ function preferMatchingInstallation(
   );
   let matching = versions;
   for (const { layout, target, container } of installations) {
-    matching = matching.filter((version) => inVersionRange(layout, version));
+    const ranges = [layout, ...layoutsWithCommandOf(layout, target)];
+    matching = matching.filter((version) => ranges.some((range) => inVersionRange(range, version)));
     // A daemon that is part of another product, like the ZooKeeper in Kafka, has a version that this product has bundled.
     const bundled = productVersions(target, layout) ?? bundledVersions(container?.image ?? "", target);
     if (bundled !== undefined)
@@ -82,6 +83,13 @@ function preferMatchingInstallation(
   }
   // A container's layout is only assumed, so it can wrongly rule out every version.
   return matching.length > 0 ? matching : versions;
+}
+
+/** Mesos 1.0 renamed `mesos-slave`, but still installs it, so that name is no evidence of an older version. */
+function layoutsWithCommandOf(layout: LayoutFacts, { packagings }: DaemonTarget): readonly LayoutFacts[] {
+  const command = layout.service.command.join(" ");
+  const ofPackaging = Object.values(packagings).find((layouts) => layouts.includes(layout)) ?? [];
+  return ofPackaging.filter(({ service }) => service.otherCommands?.some((other) => other.join(" ") === command));
 }
 
 /** Old versions of ZooKeeper can't parse some `server.N` lines, such as one with a client port. */

@@ -77,3 +77,26 @@ test("turns placeholders into questions", async () => {
   expect(messages).toMatch(/What are the addresses of zk\[1\.\.3\][^]*Which clientPort/);
   expect(hasState).toBe(false);
 });
+
+const agentVariables = "MESOS_MASTER=zk://10.0.0.11:2181/mesos\nMESOS_WORK_DIR=/var/lib/mesos\n";
+
+test.each([
+  ["a file of variables", { "agent.env": `${agentVariables}MESOS_RECONFIGURATION_POLICY=additive\n` }],
+  [
+    "a service with the former name",
+    {
+      "a1/etc/default/mesos-slave": `${agentVariables}MESOS_RECONFIGURATION_POLICY=additive\n`,
+      "a1/etc/systemd/system/mesos-slave.service":
+        "[Service]\nEnvironmentFile=/etc/default/mesos-slave\nExecStart=/opt/mesos/sbin/mesos-slave\n",
+    },
+  ],
+])("%s keeps the options of Mesos 1.x", async (_, files) => {
+  const { text } = await importing(files);
+  expect(text).toMatch(/mesos = 1\./);
+  expect(text).toMatch(/reconfiguration_policy += additive/);
+});
+
+test("an agent's variables imply an old version only if they need one", async () => {
+  expect((await importing({ "agent.env": agentVariables })).text).toMatch(/mesos = 1\./);
+  expect((await importing({ "agent.env": `${agentVariables}MESOS_CHECKPOINT=true\n` })).text).toMatch(/mesos = 0\./);
+});
