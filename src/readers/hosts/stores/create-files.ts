@@ -1,7 +1,9 @@
 // Writes a set of new files, such as the output of `import`, without overwriting any.
+import { lstatSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
 import { reveal, Secret, secretsDirectory, type Text } from "../../../support/secret.ts";
-import { createOwnDirectory, ownPath, removeOwn } from "../../../compiler/emit/own-files.ts";
+import { createOwnDirectory, ownPath, readOwn, removeOwn } from "../../../compiler/emit/own-files.ts";
+import { tryTo } from "../../../support/try-to.ts";
 import { createFile } from "../../../compiler/emit/whole-file.ts";
 
 export interface NewFile {
@@ -11,7 +13,10 @@ export interface NewFile {
   readonly content: Text;
 }
 
-/** Creates all files or none. Throws `OutputError` and system errors, including if one of the files exists. */
+/**
+ * Creates all files or none. A killed run leaves files that are complete or empty, so the first kind is kept, and the second is
+ * replaced. Throws `OutputError` and system errors, including if a file exists with any other content.
+ */
 export function createFiles(directory: string, files: readonly NewFile[]): void {
   const created: (readonly [root: string, name: string])[] = [];
   try {
@@ -21,6 +26,8 @@ export function createFiles(directory: string, files: readonly NewFile[]): void 
       const [root, name] = [join(directory, top), posix.relative(top, path)];
       const [file, isSecret] = [ownPath(root, name), content instanceof Secret];
       createOwnDirectory(dirname(file), isSecret ? 0o700 : 0o777);
+      if (tryTo(() => readOwn(root, name))?.equals(Buffer.from(reveal(content))) === true) continue;
+      if (isEmptyFile(file)) removeOwn(root, name);
       createFile(file, reveal(content), isSecret ? 0o600 : 0o666);
       created.push([root, name]);
     }
@@ -28,4 +35,10 @@ export function createFiles(directory: string, files: readonly NewFile[]): void 
     for (const file of created) removeOwn(...file);
     throw error;
   }
+}
+
+/** False for a link or a device. */
+export function isEmptyFile(path: string): boolean {
+  const status = tryTo(() => lstatSync(path));
+  return status?.isFile() === true && status.size === 0;
 }

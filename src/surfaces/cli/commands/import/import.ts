@@ -25,7 +25,7 @@ import { Secret, secretsDirectory } from "../../../../support/secret.ts";
 import { sharedFlag, single } from "../../flags.ts";
 import { serviceLines } from "../../../../operations/state/lines.ts";
 import { updateState } from "../../../../operations/state/update-state.ts";
-import { createFiles } from "../../../../readers/hosts/stores/create-files.ts";
+import { createFiles, isEmptyFile } from "../../../../readers/hosts/stores/create-files.ts";
 
 const import_: CliCommand = {
   name: "import",
@@ -61,7 +61,7 @@ const import_: CliCommand = {
     }
     const file = single(flags, "output");
     const target = file === undefined || file === "-" ? undefined : resolve(cli.folder, file);
-    if (target !== undefined && existsSync(target)) {
+    if (target !== undefined && existsSync(target) && !isEmptyFile(target)) {
       throw new UsageError(
         `${escapeControls(file ?? "")} already exists`,
         "choose another name, or delete the file first",

@@ -1,5 +1,5 @@
 // The inputs of `mesosc import`. It rejects unreadable ones without writing anything.
-import { existsSync, mkdirSync, readFileSync, symlinkSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, truncateSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { gzipSync } from "node:zlib";
@@ -194,6 +194,35 @@ test("existing files are kept", async () => {
   const { exitCode, messages } = await mesosc(["import", "m1", "-o", "c.mesos"], { folder });
   expect([exitCode, messages]).toEqual([2, expect.stringContaining("c.mesos already exists")]);
   expect(contentsOf(folder)["c.mesos"]).toMatch(/mine$/);
+});
+
+const withPassword = below("m1", {
+  ...master,
+  "etc/systemd/system/mesos-master.service": `${unit}Environment=DB_PASSWORD=hidden\n`,
+});
+const passwordFile = "new/secrets/masters-DB_PASSWORD";
+
+test.each([
+  ["while it wrote a secret", ["new/c.mesos"], [passwordFile]],
+  ["before the cluster file", ["new/c.mesos"], []],
+  ["while it wrote the cluster file", [], ["new/c.mesos"]],
+  ["while it wrote the state file", ["new/c.mesos", passwordFile], ["new/out.deployed"]],
+])("an import that was killed %s can be repeated", async (_, missing, empty) => {
+  const folder = temporaryFolder(withPassword);
+  const { exitCode } = await importing(folder, "m1");
+  const complete = contentsOf(folder);
+  for (const path of missing) rmSync(join(folder, path));
+  for (const path of empty) truncateSync(join(folder, path));
+  expect((await importing(folder, "m1")).exitCode).toBe(exitCode);
+  expect(contentsOf(folder)).toEqual(complete);
+});
+
+test("a secret with a different value is kept", async () => {
+  const folder = temporaryFolder({ ...withPassword, [passwordFile]: "mine" });
+  const { exitCode, messages } = await importing(folder, "m1");
+  expect([exitCode, messages]).toEqual([2, expect.stringContaining(passwordFile)]);
+  expect(contentsOf(folder)[passwordFile]).toMatch(/mine$/);
+  expect(existsSync(join(folder, "new/c.mesos"))).toBe(false);
 });
 
 test("variables and JVM arguments from private files become secrets", async () => {
