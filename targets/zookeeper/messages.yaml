@@ -9,6 +9,13 @@ definitions:
     If the data is damaged or lost, and the other servers have a healthy majority, run
     `mesosc apply --set resync=NODE:SERVICE`. If no healthy majority is left, run `mesosc restore`. For the
     steps, run `mesosc explain resync` or `mesosc explain restore`
+  - &check-connection-string >-
+    Compare the client's connection string with the one from `mesosc client-config`. With `firewall = nftables`,
+    declare the client's addresses in a `client`
+  - &unreadable-configuration the user that runs ZooKeeper isn't allowed to read this configuration file
+  - &make-readable >-
+    Check the owner and mode of the file and its directories with `namei -l FILE`, and give that user read access. In a
+    container, the image's user has a different ID from yours. With SELinux, mount the file with `:z`
   - &later-epoch this server has accepted a later epoch than the leader's, so it refuses to follow that leader
   - &compare-data >-
     Either side may have writes that the other lacks, so compare their data first: `mesosc restore --dry-run` lists each
@@ -37,6 +44,35 @@ messages:
   - text: … file is missing
     cause: the configuration file does not exist
     prevented: mesosc writes zoo.cfg to the path that the service reads
+
+  - text: "FileNotFoundException: ….cfg (Permission denied)"
+    cause: *unreadable-configuration
+    help: *make-readable
+
+  - text: "FileNotFoundException: …zookeeper.properties (Permission denied)"
+    cause: *unreadable-configuration
+    help: *make-readable
+
+  - text: "FileNotFoundException: ….cfg.dynamic (Permission denied)"
+    since: 3.5.0
+    cause: *unreadable-configuration
+    help: *make-readable
+
+  - text: "FileNotFoundException: …/myid (Permission denied)"
+    cause: *unreadable-configuration
+    help: *make-readable
+
+  - text: "grep: …zoo.cfg: Permission denied"
+    cause: *unreadable-configuration
+    help: *make-readable
+
+  - text: "FileNotFoundException: ….cfg (Is a directory)"
+    cause: &mounted-directory the configuration file is a directory, which Docker creates if the source of a mount doesn't exist
+    help: &correct-mount Correct the path in the mount, or put the file there after `rmdir` has removed the empty directory
+
+  - text: "grep: …zoo.cfg: Is a directory"
+    cause: *mounted-directory
+    help: *correct-mount
 
   - text: dataDir is not set
     cause: zoo.cfg has no `dataDir`
@@ -821,9 +857,29 @@ messages:
   - text: KeeperErrorCode = ConnectionLoss
     clues: ["Connection refused", "Connection timed out", NoRouteToHostException, UnknownHostException]
     cause: the client can't reach the server, because the server is down, its address is wrong, or a firewall blocks it
+    help: *check-connection-string
+
+  - text: "Socket error occurred: …: Connection refused"
+    inconclusive: true
+    cause: >-
+      a client, such as Kafka, found nothing listening at this address, because ZooKeeper is down or still starting, or
+      the address is wrong
     help: >-
-      Compare the client's connection string with the one from `mesosc client-config`. With `firewall = nftables`,
-      declare the client's addresses in a `client`
+      The client keeps trying, so this is harmless while ZooKeeper starts. Otherwise, check that ZooKeeper is running,
+      and that the client uses its `clientPort`. In a container, `localhost` is that container, so use the name of
+      ZooKeeper's service
+
+  - text: "Socket error occurred: …: Connection reset"
+    inconclusive: true
+    cause: the server, or a proxy such as a container's published port, closed the connection
+    help: Check the server's log for the reason. The client tries the next server
+
+  - text: "Socket error occurred: …"
+    inconclusive: true
+    clues: [timed out, No route to host, unreachable]
+    needsClue: true
+    cause: the client can't reach the server, because the host is down, its address is wrong, or a firewall blocks it
+    help: *check-connection-string
 
   - text: Protocol family unavailable
     cause: >-

@@ -37,6 +37,11 @@ test.each([
   ],
   ["ERROR: Can't get master address from ZooKeeper; znode data == null", /^HBase:/],
   ["org.apache.curator.CuratorConnectionLossException: KeeperErrorCode = ConnectionLoss", /Possible cause 6/],
+  [
+    "INFO Socket error occurred: localhost/127.0.0.1:2181: Connection refused (org.apache.zookeeper.ClientCnxn)",
+    /nothing listening/,
+  ],
+  ["Socket error occurred: zk1/10.0.0.1:2181: No route to host", /can't reach the server/],
   ["java.net.SocketException: Protocol family unavailable", /preferIPv4Stack/],
   ["Container 'a' for executor 'b' failed to start: Failed to chown work directory", /switch_user = false/],
   ["Failed to chown directory to 'root': Operation not permitted", /agent-unprivileged/],

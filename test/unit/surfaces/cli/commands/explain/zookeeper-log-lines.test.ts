@@ -21,6 +21,13 @@ test.each([
     'java.lang.NullPointerException: Cannot invoke "jdk.internal.platform.CgroupInfo.getMountPoint()" because "anyController" is null',
     "-XX:-UseContainerSupport",
   ],
+  ["Caused by: java.io.FileNotFoundException: /conf/zoo.cfg (Permission denied)", "isn't allowed to read"],
+  ["java.io.FileNotFoundException: config/zookeeper.properties (Permission denied)", "isn't allowed to read"],
+  ["java.io.FileNotFoundException: /conf/zoo.cfg.dynamic (Permission denied)", "isn't allowed to read"],
+  ["java.io.FileNotFoundException: /data/myid (Permission denied)", "isn't allowed to read"],
+  ["/usr/bin/grep: /conf/zoo.cfg: Permission denied", "isn't allowed to read"],
+  ["Caused by: java.io.FileNotFoundException: /conf/zoo1.cfg (Is a directory)", "source of a mount"],
+  ["grep: /conf/zoo.cfg: Is a directory", "source of a mount"],
   ["SLF4J: No SLF4J providers were found.", "`logback-classic` 1.2"],
 ])("%s", async (line, cause) => {
   const { results } = await mesosc(["explain", line]);
