@@ -85,13 +85,13 @@ function isScriptFile(program: string): boolean {
  * The words that can name a setting. A variable that is only read doesn't count, so the result for
  * `echo $ID > $ZOO_DATA_DIR/myid; export JVMFLAGS=-Dzookeeper.forceSync=no` has `myid`, `JVMFLAGS` and `forceSync`.
  */
-export function listMentions({ text }: StartScript): ReadonlySet<string> {
+export function listMentions({ text }: Pick<StartScript, "text">): ReadonlySet<string> {
   const words = text.replaceAll(/\$\w+|\$\{\w+\b(?!:?=)|-D(?:zookeeper\.)?/g, " ").match(/\w[\w.]*/g) ?? [];
   // `server.1` and `server.$i` count, but `server.jks` doesn't.
   return new Set(words.map((word) => (isServerKey(word) && !/[a-z]$/i.test(word) ? serverKey("N") : word)));
 }
 
-const configurationFile =
+export const configurationFile =
   /\.cfg\b|(?:zookeeper|zk|zoo)[\w-]{0,40}\.properties|\$\{?\w*(?:CFG|CONF|CONFIG)(?:_?FILE)?\b/;
 const copiesToDirectory = /\b(?:cp|mv|ln|tar|rsync) .*(?:\/conf(?:ig)?\b|\/etc\/kafka|CONF_DIR|ZOOCFGDIR)/;
 const selectsDirectory = /\b(?:ZOO_CONF_DIR|ZOOCFGDIR|ZOOCFG)=|zkServer\.sh --config/;

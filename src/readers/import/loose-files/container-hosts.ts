@@ -68,7 +68,7 @@ export function readServiceHosts(
 }
 
 /** Removes the options that a script mentions, so that no check judges a value that the script replaces. */
-function withUnknownOptions(daemon: ImportedDaemon, uncertainties: readonly Uncertainty[]): ImportedDaemon {
+export function withUnknownOptions(daemon: ImportedDaemon, uncertainties: readonly Uncertainty[]): ImportedDaemon {
   const { target, definedIn = "" } = daemon;
   if (target.role !== "ensemble" || uncertainties.length === 0) return daemon;
   const mentioned = uncertainties.flatMap(({ settingsWritten = [] }) => [...settingsWritten]);

@@ -6,6 +6,7 @@
 import type { Targets } from "../../../compiler/targets/target.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { readComposeHosts } from "./compose-hosts.ts";
+import { withDockerfileChanges } from "./dockerfiles.ts";
 import { folderOf } from "./paths.ts";
 import type { UserFiles } from "./user-files.ts";
 import type { HostReader, InferredHost } from "./read-host.ts";
@@ -36,7 +37,7 @@ export function inferHosts(sources: HostSources, files: UserFiles, targets: Targ
   const composeHosts = readComposeProjects(sources, reader);
   const usedByCompose = new Set(composeHosts.flatMap(({ paths }) => paths));
   const daemonInputs = inputs.filter((input) => !definesContainers(input) && !usedByCompose.has(input.path));
-  const folderHosts = readHostFolders(daemonInputs, sources, reader);
+  const folderHosts = withDockerfileChanges(readHostFolders(daemonInputs, sources, reader), reader);
 
   // Scripts and manifests come last, because a script that a host's service starts was read with that host.
   const hosts = withManifestAndScriptHosts([...composeHosts, ...folderHosts], reader);
