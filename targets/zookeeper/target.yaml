@@ -1375,8 +1375,10 @@ images:
           - { since: 7.0.0, until: 7.0.1 }
         rules:
           - { variables: [ZOOKEEPER_CLIENT_PORT], must: any-set, example: "2181" }
+          - { if: ZOOKEEPER_SERVERS, variables: [ZOOKEEPER_SERVER_ID], must: all-set }
     rules:
       - { variables: [ZOOKEEPER_CLIENT_PORT, ZOOKEEPER_SECURE_CLIENT_PORT], must: any-set, example: "2181" }
+      - { if: ZOOKEEPER_SERVERS, variables: [ZOOKEEPER_SERVER_ID], must: all-set }
       - if: ZOOKEEPER_SERVERS
         variables: [ZOOKEEPER_GROUPS]
         must: { pattern: "[^;]+(;[^;]+)*", means: a list without empty entries }

@@ -316,11 +316,11 @@ function* checkVolume(mapping: Traced, { file }: ServiceLayer, definition: Compo
 /** A suggestion compares a name with each candidate, so only the first declarations are candidates. */
 const maxCandidates = 50;
 
-/** Reports a name that isn't declared. That is only a warning if the user can pass another file that has the declaration. */
+/** Reports a name that isn't declared. That is only a warning if the user can pass another file, which may have the declaration. */
 function* checkReference(
   kind: "service" | "network" | "volume",
   reference: Traced | undefined,
-  { project, isStandalone }: ComposeDefinition,
+  { project, isStandalone, isDeclaredElsewhere }: ComposeDefinition,
 ): Iterable<Mistake> {
   // A link can have an alias: `SERVICE:ALIAS`.
   const name = reference?.text.replace(/:.*/s, "") ?? unknownMarker;
@@ -329,6 +329,7 @@ function* checkReference(
   if (declared.has(name) || isImplicit) return;
   // The name may depend on an unknown variable, or be declared in a part of the project that couldn't be read.
   if (name.includes(unknownMarker) || project.problems.length > 0) return;
+  if (!isStandalone && isDeclaredElsewhere(`${kind}s`, name)) return;
 
   const suggestion = nearest(name, [...declared.keys()].slice(0, maxCandidates));
   const orPath = kind === "volume" ? `, or write \`./${name}\` for a directory` : "";

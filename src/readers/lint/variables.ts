@@ -37,9 +37,10 @@ export function imageOf({ container, target }: ImportedDaemon): ImageFacts | und
 
 /** Whether the image's scripts refuse to start the daemon without the option's variable. */
 export function requiresVariableFor(daemon: ImportedDaemon, option: string): boolean {
-  // The image's own variable comes first. A rule "any-set" requires at least one of its variables.
+  // The image's own variable comes first. A rule "any-set" requires one of its variables, and "all-set" each of them.
   const [name = ""] = variablesFor(daemon, option);
-  return imageOf(daemon)?.rules?.some(({ must, variables }) => must === "any-set" && variables.includes(name)) === true;
+  const { rules = [] } = imageOf(daemon) ?? {};
+  return rules.some(({ must, variables }) => (must === "any-set" || must === "all-set") && variables.includes(name));
 }
 
 /**

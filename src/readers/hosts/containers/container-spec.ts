@@ -26,8 +26,10 @@ export interface ContainerSpec {
 export interface Scheduling {
   /** The value of `scale` or `deploy.replicas`. */
   readonly replicas: Traced | undefined;
-  /** Whether Swarm may place it on any host, which has its own ports and volumes. */
+  /** Whether Swarm may run it on any host, which has its own volumes. */
   readonly mayUseSwarm: boolean;
+  /** Whether `deploy.placement` selects its hosts. */
+  readonly hasPlacement: boolean;
   /** The condition for each service that it can't start without, such as `service_healthy`. */
   readonly dependencies: ReadonlyMap<string, string>;
 }
@@ -39,6 +41,8 @@ export interface Mount {
   readonly kind: "volume" | "host-path" | "temporary" | "configuration";
   /** The name of the volume, or the path on the host, as it is written. */
   readonly source?: string | undefined;
+  /** Equal for the Compose mounts of one directory or volume, however they spell it: `./zk1/data` for `./data` in zk1/zk.yaml. */
+  readonly resolvedSource?: string | undefined;
   /** The claim that a pod names itself. Unlike one from `volumeClaimTemplates`, it is the same for all replicas. */
   readonly claim?: string | undefined;
   /** The directory of the volume that is mounted instead of its root. */
@@ -57,7 +61,7 @@ export interface ContainerPort {
 }
 
 export type HealthCheck =
-  /** The words of a command, or a shell script as one word. */
+  /** The program and its arguments. A script is `sh`, `-c` and its text. */
   | { readonly kind: "command"; readonly words: readonly Traced[] }
   | { readonly kind: "tcp" | "http"; readonly port: Traced };
 
@@ -74,6 +78,20 @@ export interface ContainerNetwork {
   readonly networks?: readonly string[] | undefined;
   /** Whether a name that no container of the project has can resolve, as on an external network. */
   readonly resolvesExternalNames: boolean;
+}
+
+export function runInShell(words: readonly Traced[]): HealthCheck {
+  return { kind: "command", words: [{ text: "sh" }, { text: "-c" }, ...words] };
+}
+
+/** The word that only a shell would split or interpret, such as `|` in `[echo, ruok, "|", nc, localhost, "2181"]`. */
+export function findShellSyntax(words: readonly Traced[]): Traced | undefined {
+  const [program] = words;
+  if (program === undefined || /\S\s+\S/.test(program.text)) return program;
+  // A script can evaluate its arguments.
+  if (words.some(({ text }) => /\beval\b|\$[@*]/.test(text))) return undefined;
+  const operator = program.text === "echo" ? /\|/ : /^(?:\|\|?|&&|\d?>>?|2>&1|<<<)(?: |$)/;
+  return words.find(({ text }) => operator.test(text));
 }
 
 /** `data:/data:rw`, `./data:/data`, or `/data` for an anonymous volume. */

@@ -7,7 +7,7 @@ import { listLiteralCommands } from "../syntax/literal-commands.ts";
 import { unknownMarker } from "../syntax/shell-words.ts";
 import { expanded, join, matchAll, parseAssignment, setting, slice, toText, type Traced } from "../syntax/traced.ts";
 import { resolvePath } from "./compose/project.ts";
-import { parsePublishedPort, parseVolume, type ContainerSpec, type Mount } from "./container-spec.ts";
+import { parsePublishedPort, parseVolume, runInShell, type ContainerSpec, type Mount } from "./container-spec.ts";
 import { projectDirectoryMarker, splitOptions, wordsAfterRun } from "./docker-run.ts";
 import { toService } from "./declared-container.ts";
 import type { Uncertainty } from "./uncertainty.ts";
@@ -179,7 +179,7 @@ function buildRunSpec(run: Run, name: string): ContainerSpec {
     command: [...listValues(run, "entrypoint"), ...run.words],
     mounts: hasOtherMounts ? undefined : mounts,
     ports: listValues(run, "publish").flatMap(parsePublishedPort),
-    healthChecks: listValues(run, "health-cmd").map((script) => ({ kind: "command", words: [script] })),
+    healthChecks: listValues(run, "health-cmd").map((script) => runInShell([script])),
     network: {
       // Unknown options can include `--network container:x`. Checks that rely on a container's own network skip "shared".
       mode: mode === "host" ? "host" : mode.includes(":") || !isKnown(mode) || run.hasUnknownOptions ? "shared" : "own",

@@ -13,6 +13,7 @@ import { tryTo } from "../../../support/try-to.ts";
 import { listServices } from "../../hosts/containers/compose/compose.ts";
 import { createNodeFiles, nameOf, type FileKind } from "../../hosts/files/node-files.ts";
 import type { ServiceDefinition } from "../../hosts/init/service-definition.ts";
+import { searchDeclarations, type DeclarationSearch } from "./compose-declarations.ts";
 import { selectProfiles } from "./compose-profiles.ts";
 import {
   findComposeProjects,
@@ -23,7 +24,13 @@ import {
 } from "./compose-projects.ts";
 import { readServiceHosts } from "./container-hosts.ts";
 import { createVirtualStore, type VirtualStore } from "./virtual-store.ts";
-import { withRealPathsInErrors, type ComposeVariant, type HostReader, type InferredHost } from "./read-host.ts";
+import {
+  withRealPathsInErrors,
+  type ComposeDefinition,
+  type ComposeVariant,
+  type HostReader,
+  type InferredHost,
+} from "./read-host.ts";
 import { joinPath, folderOf } from "./paths.ts";
 
 interface ProjectHosts extends ResolvedProject {
@@ -44,10 +51,13 @@ export function readComposeHosts(search: ComposeSearch, reader: HostReader): Inf
   );
   const isTemplate = ({ path, isDefault }: ProjectHosts): boolean =>
     extended.has(path) && !(isDefault && search.readsVariants && extendedBeside.has(path));
+  const declarations = searchDeclarations(search.candidates, reader.files);
   // Overlays are read together with their base, so a base is never dropped.
   return read
     .filter(({ base, own }) => own.length > 0 || !isTemplate(base))
-    .flatMap(({ base, own }) => (search.readsVariants ? readVariantHosts(base, own, reader) : base.hosts));
+    .flatMap(({ base, own }) =>
+      search.readsVariants ? readVariantHosts(base, own, declarations, reader) : base.hosts,
+    );
 }
 
 /** The other files that a project reads. A project without daemons checks none of theirs, so it doesn't make them templates. */
@@ -76,6 +86,7 @@ function readHosts(resolved: ResolvedProject, reader: HostReader): ProjectHosts 
 function readVariantHosts(
   base: ProjectHosts,
   overlays: readonly ProjectOverlay[],
+  declarations: DeclarationSearch,
   reader: HostReader,
 ): readonly InferredHost[] {
   const measure = (paths: Iterable<string>): number =>
@@ -89,12 +100,18 @@ function readVariantHosts(
     const sizeOfService = measure(read.paths) / read.project.services.size;
     // A missing declaration is an error only in a standalone project, because another file may supply it otherwise.
     const isStandalone = read.isDefault && overlays.length === 0 && !hasOtherComposeFile(read, reader);
+    const isDeclaredElsewhere = (section: string, name: string): boolean => declarations(read, section, name);
     for (const { profiles, services } of selectProfiles(read.project, read.hosts)) {
       if (budget < 0) return void unchecked.push(read.path);
       budget -= services.size * sizeOfService;
       const selected = [...services].join();
       if (!seen.has(selected))
-        for (const host of select(read, { profiles, overlay }, services, isStandalone)) hosts.push(host);
+        for (const host of select(
+          read,
+          { profiles, overlay },
+          { project: read.project, services, isStandalone, isDeclaredElsewhere },
+        ))
+          hosts.push(host);
       seen.add(selected);
     }
   };
@@ -116,13 +133,13 @@ function hasOtherComposeFile({ folder, paths }: ResolvedProject, { files }: Host
   return names.some((name) => /compose.*\.ya?ml$/.test(name) && !paths.has(joinPath(folder, name)));
 }
 
-/** The hosts of the named services, which see only each other. */
+/** The hosts of the definition's services, which see only each other. */
 function select(
-  { project, path, hosts, services }: ProjectHosts,
+  { path, hosts, services }: ProjectHosts,
   { profiles, overlay }: Pick<ComposeVariant, "profiles" | "overlay">,
-  names: ReadonlySet<string>,
-  isStandalone: boolean,
+  definition: ComposeDefinition,
 ): readonly InferredHost[] {
+  const names = definition.services;
   const isSelected = ({ containerName = "" }: InferredHost): boolean => names.has(containerName);
   const isMaster = ({ node }: InferredHost): boolean => node.daemons.some(({ target }) => target.role === "masters");
   const selected = hosts.filter(isSelected);
@@ -132,8 +149,6 @@ function select(
     overlay === undefined && selected.length === hosts.length ? undefined : { profiles, overlay, lacksMasters };
   const running = services.filter(({ compose }) => names.has(compose?.name ?? ""));
   const containers = running.flatMap(({ compose }) => compose?.spec ?? []);
-  // For the checks of the Compose file itself, such as for a network that it doesn't declare.
-  const definition = { project, services: names, isStandalone };
   return selected.map(({ compose, container, ...host }) => ({
     ...host,
     // Servers with different values of `projectKey` never run together.

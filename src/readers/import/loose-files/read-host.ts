@@ -77,6 +77,8 @@ export interface ComposeDefinition {
   readonly services: ReadonlySet<string>;
   /** Whether it is the default project of its directory, and has no overlay that could declare what it lacks. */
   readonly isStandalone: boolean;
+  /** Whether a Compose file outside the project has the name in a top-level section such as `networks`. */
+  readonly isDeclaredElsewhere: (section: string, name: string) => boolean;
 }
 
 export interface UnreadService {

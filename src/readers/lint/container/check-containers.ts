@@ -22,6 +22,7 @@ import { checkClientImages } from "./client-images.ts";
 import { checkClients } from "./clients.ts";
 import { listContainerizedServers, listUnknownImages } from "./context.ts";
 import { checkHealthChecks } from "./health-checks.ts";
+import { checkHostNetwork } from "./host-network.ts";
 import { checkBoundAddresses, checkWildcardLines } from "./own-address.ts";
 import { listProjects } from "./project.ts";
 import { checkPublishedPorts, checkSharedPorts } from "./published-ports.ts";
@@ -37,6 +38,7 @@ export function* checkContainers(
     const servers = listContainerizedServers([ensemble], sourceOf);
     yield* checkSharedVolumes(servers);
     yield* checkSharedPorts(servers);
+    yield* checkHostNetwork(servers);
   }
   const findings = listContainerizedServers(ensembles, sourceOf).flatMap((server) => [
     ...checkVolumes(server, versionMatrix),

@@ -1,11 +1,12 @@
-// Reports a health check that addresses a port, an address or a four-letter word on which the server doesn't answer.
+// Reports a health check that addresses a port, an address or a four-letter word on which the server doesn't answer,
+// or that lacks the shell for its script.
 import { optionIn } from "../../../compiler/catalog/option.ts";
 import type { Version } from "../../../compiler/catalog/version.ts";
 import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { isLoopback } from "../../../compiler/model/network/loopback.ts";
 import { endpointUnavailable } from "../codes.ts";
 import { parsePort } from "../../../compiler/record/server-line.ts";
-import type { HealthCheck } from "../../hosts/containers/container-spec.ts";
+import { findShellSyntax, type HealthCheck } from "../../hosts/containers/container-spec.ts";
 import { unknownMarker } from "../../hosts/syntax/shell-words.ts";
 import { join, matchAll, type Traced } from "../../hosts/syntax/traced.ts";
 import { isReachable } from "../../import/nodes/host-names.ts";
@@ -25,9 +26,24 @@ interface Request {
 
 export function* checkHealthChecks(server: ContainerizedServer, versionMatrix: VersionMatrix): Iterable<Diagnostic> {
   for (const check of server.spec.healthChecks ?? []) {
+    const syntax = check.kind === "command" ? findShellSyntax(check.words) : undefined;
+    if (syntax !== undefined) {
+      yield reportMissingShell(syntax, server);
+      continue;
+    }
     for (const request of listRequests(check, server)) yield* checkRequest(request, server);
     if (check.kind === "command") yield* checkCommands(join(check.words, " "), server, versionMatrix);
   }
+}
+
+function reportMissingShell(syntax: Traced, server: ContainerizedServer): Diagnostic {
+  const { name, engine } = server.spec;
+  const form = engine === "kubernetes" ? '`command: [sh, -c, "…"]`' : '`test: [CMD-SHELL, "…"]`';
+  return finding(endpointUnavailable, locateOrDaemon(server, syntax), {
+    message: `the health check of ${name} is a list of arguments, not a shell script, so its result doesn't show the server's health`,
+    label: "no shell interprets this",
+    help: `write the whole command as one string in ${form}`,
+  });
 }
 
 /** `localhost 2181`, `http://localhost:8080` or `/dev/tcp/localhost/2181`. */

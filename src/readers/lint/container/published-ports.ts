@@ -1,15 +1,17 @@
 // Reports the ports that a container publishes or declares, but on which its server can't be reached, and a port of the host
 // that several servers publish.
+import { isIPv4 } from "../../../compiler/catalog/ip-address.ts";
 import portClash from "../../../compiler/checks/network/port-clash.ts";
 import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { isLoopback } from "../../../compiler/model/network/loopback.ts";
 import { endpointUnavailable } from "../codes.ts";
 import { parsePort } from "../../../compiler/record/server-line.ts";
-import { firstOfEach, groupsOfSeveral } from "../../../support/group-by.ts";
+import { firstOfEach, groupBy, groupsOfSeveral } from "../../../support/group-by.ts";
 import { memoize } from "../../../support/memoize.ts";
 import type { ContainerSpec, ContainerPort } from "../../hosts/containers/container-spec.ts";
 import { unknownMarker } from "../../hosts/syntax/shell-words.ts";
+import type { Traced } from "../../hosts/syntax/traced.ts";
 import { finding } from "../finding.ts";
 import { locateOrDaemon, replaceWritten, type ContainerizedServer } from "./context.ts";
 import { findListeners, findIntendedListener } from "./listeners.ts";
@@ -40,29 +42,64 @@ export function* checkPublishedPorts(server: ContainerizedServer): Iterable<Diag
   }
 }
 
+/** A port of the host that a server publishes. */
+interface PortUse {
+  readonly server: ContainerizedServer;
+  readonly target: Traced;
+  readonly published: string;
+  readonly address: string;
+}
+
+const allAddresses = "0.0.0.0";
+
 /** Takes the servers of one ensemble. Only the first clash is reported, because a copied service repeats all its ports. */
 export function* checkSharedPorts(servers: readonly ContainerizedServer[]): Iterable<Diagnostic> {
-  const uses = servers.filter(runsBesidePeers).flatMap((server) => {
-    const serverPorts = (server.spec.ports ?? []).flatMap(({ target, published = "", address = "" }) => {
-      if (!/^[1-9]\d*$/.test(published) || address.includes(unknownMarker)) return [];
-      return { server, target, published, key: [server.host.path, address || "0.0.0.0", published].join("\0") };
-    });
-    return firstOfEach(serverPorts, ({ key }) => key);
-  });
-  const [group = []] = groupsOfSeveral(uses, ({ key }) => key).values();
-  const [first, second] = group;
+  const groups = groupBy(servers, (server) => (runsBesidePeers(server) ? server.host.path : server)).values();
+  const [clash = []] = [...groups].flatMap((group) => findClashes(group.flatMap(listPortUses)));
+  const [first, second] = clash;
   if (first === undefined || second === undefined) return;
+  const names = [...new Set(clash.map(({ server }) => server.spec.name))];
+  const problem =
+    names.length > 1
+      ? {
+          message: `${formatList(names)} publish the same port of the host, ${first.published}, so only one of them starts`,
+          help: "give each server its own port of the host, as in `2182:2181`",
+        }
+      : {
+          message: `${first.server.spec.name} publishes the host's port ${first.published} twice, so it doesn't start`,
+          help: "remove one of the two; an override file adds to `ports`, unless you write `ports: !override`",
+        };
   yield finding(portClash, locateOrDaemon(second.server, second.target), {
-    message: `${formatList(group.map(({ server }) => server.spec.name))} publish the same port of the host, ${first.published}, so only one of them starts`,
+    ...problem,
     label: "already in use",
-    help: "give each server its own port of the host, as in `2182:2181`",
     related: [{ span: locateOrDaemon(first.server, first.target), message: `used by ${first.server.spec.name}` }],
   });
 }
 
-/** One Compose file can also have a service for each host. Its list then has names that don't come from the project's network. */
-function runsBesidePeers({ spec: { network, scheduling }, ensemble }: ContainerizedServer): boolean {
-  if (scheduling === undefined || scheduling.mayUseSwarm || (scheduling.replicas?.text ?? "1") !== "1") return false;
+function listPortUses(server: ContainerizedServer): readonly PortUse[] {
+  const { ports = [], network, scheduling } = server.spec;
+  if (scheduling === undefined || network?.mode !== "own" || scheduling.replicas?.text === "0") return [];
+  const uses = ports.flatMap(({ target, published = "", address = "" }) => {
+    if (!/^[1-9]\d*$/.test(published) || `${address}${target.text}`.includes(unknownMarker)) return [];
+    return { server, target, published, address: address || allAddresses };
+  });
+  // Compose merges equal mappings.
+  return firstOfEach(uses, ({ target, published, address }) => `${address} ${published} ${target.text}`);
+}
+
+/** A port that is published on all addresses is also taken on 127.0.0.1. */
+function findClashes(uses: readonly PortUse[]): readonly (readonly PortUse[])[] {
+  const onAll = new Set(uses.filter(({ address }) => address === allAddresses).map(({ published }) => published));
+  const identify = ({ published, address }: PortUse): string =>
+    onAll.has(published) && isIPv4(address) ? published : `${address} ${published}`;
+  return [...groupsOfSeveral(uses, identify).values()];
+}
+
+/**
+ * One Compose file can also have a service for each host. Its list then has names that don't come from the project's network.
+ * Swarm makes no difference, because it publishes a port on all its hosts.
+ */
+function runsBesidePeers({ spec: { network }, ensemble }: ContainerizedServer): boolean {
   if (network?.mode !== "own" || network.resolvesExternalNames) return false;
   const isListed = ensemble.majorityLines.some(
     ({ host }) => network.addresses.includes(host) || (network.names.includes(host) && !host.includes(".")),

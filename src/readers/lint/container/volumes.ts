@@ -72,12 +72,12 @@ function* checkSharedDirectory(
 /** Reports the servers that keep their data in the same claim, or in the same volume or directory of a Compose project's host. */
 export function* checkSharedVolumes(servers: readonly ContainerizedServer[]): Iterable<Diagnostic> {
   const uses = servers.flatMap((server) => {
-    // Pods, services in a Swarm and the containers of a script can each run on a different host.
-    const isOnOneHost = server.spec.scheduling?.mayUseSwarm === false;
+    // Pods, services that Swarm places and the containers of a script can each have a host of their own.
+    const mayShareHost = server.spec.scheduling?.hasPlacement === false;
     return findDataDirectories(server, server.spec.mounts ?? []).flatMap((directory) => {
       const [{ mount }, outside] = [directory, pathInVolume(directory)];
       if (outside === undefined || mount === undefined) return [];
-      return isOnOneHost || mount.claim !== undefined ? { server, outside, mount } : [];
+      return mayShareHost || mount.claim !== undefined ? { server, outside, mount } : [];
     });
   });
   const reported = new Set<ContainerizedServer>();
@@ -103,9 +103,10 @@ export function* checkSharedVolumes(servers: readonly ContainerizedServer[]): It
   }
 }
 
-/** A server that isn't listed under its container's name can be started alone, on a host of its own. */
+/** A server that isn't listed under its container's name can be started alone, on a host of its own. Swarm may choose one too. */
 function hasKnownLocation(server: ContainerizedServer): boolean {
-  const { network } = server.spec;
+  const { network, scheduling } = server.spec;
+  if (scheduling?.mayUseSwarm === true) return false;
   const isListed =
     network?.mode === "own" && server.ensemble.majorityLines.some(({ host }) => isOwnHost(network, host));
   return isListed && ["dataDir", "dataLogDir"].every((option) => certaintyOf(server, option) === "known");
@@ -115,7 +116,7 @@ function hasKnownLocation(server: ContainerizedServer): boolean {
 function pathInVolume({ path, mount, isCovered }: DataDirectory): string | undefined {
   if (mount?.source === undefined || isCovered) return undefined;
   const rest = path.slice(normalize(mount.target.text).length);
-  const whole = normalize(`${mount.claim ?? mount.source}/${mount.subPath ?? ""}/${rest}`);
+  const whole = normalize(`${mount.claim ?? mount.resolvedSource ?? mount.source}/${mount.subPath ?? ""}/${rest}`);
   // A `subPathExpr` such as `$(POD_NAME)` can differ between the pods, and a script can replace `$NAME` in a claim's name.
   return whole.includes(unknownMarker) || (mount.claim !== undefined && whole.includes("$")) ? undefined : whole;
 }

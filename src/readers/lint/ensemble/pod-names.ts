@@ -2,13 +2,16 @@
 // Every shorter form down to POD.SERVICE resolves too. The cluster's domain is unknown, and so is a Service that the files lack.
 import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
-import { listAt, valueAt } from "../../hosts/containers/kubernetes/resources.ts";
+import { fieldsOf } from "../../hosts/containers/compose/yaml.ts";
+import { seemsToRunEnsemble } from "../../hosts/containers/kubernetes/mentions.ts";
+import { listAt, traceKey, valueAt } from "../../hosts/containers/kubernetes/resources.ts";
 import { isHeadless, listSelector, type Pod, type Workload } from "../../hosts/containers/kubernetes/workloads.ts";
 import { isAddress, isReachable, shortName } from "../../import/nodes/host-names.ts";
 import { isPlaceholderHost } from "../../hosts/syntax/placeholders.ts";
 import { namesOf } from "../../import/loose-files/server-lines.ts";
 import { serverListMismatch } from "../codes.ts";
 import { finding } from "../finding.ts";
+import { locateText } from "../locate.ts";
 import type { EnsembleContext } from "./context.ts";
 import { isLiteralName, type ListedHost, type ServerWorkload } from "./workloads.ts";
 
@@ -45,6 +48,26 @@ export function* checkPodNames(servers: ServerWorkload, context: EnsembleContext
     return;
   }
   if (!hasUnnamedHost) yield* checkUnlistedPods(servers, workload, context);
+  if (!servers.hasKnownList && servers.listedHosts.length === 0) yield* checkService(servers, workload);
+}
+
+/** A list that a script computes has the pods' DNS names, unless each pod has a Service of its own. */
+function* checkService(servers: ServerWorkload, workload: Workload): Iterable<Diagnostic> {
+  const { name, count, container, server, checkedDaemon, span } = servers;
+  const [pod] = workload.pods;
+  const runsServers = server.host.container !== undefined || (container !== undefined && seemsToRunEnsemble(container));
+  if (!runsServers || count < 2 || server.host.isFragment === true || pod?.ownNames.length !== 1) return;
+  // Kustomize or a template can add the labels.
+  if (Object.keys(fieldsOf(valueAt(workload.metadata, "labels"))).length === 0) return;
+  const fault = isLiteralName(workload.subdomain) ? findServiceFault(pod, workload) : undefined;
+  if (fault === undefined) return;
+  const serviceName = traceKey(valueAt(workload.resource.value, "spec"), "serviceName");
+  yield finding(serverListMismatch, (serviceName && locateText(checkedDaemon, serviceName)) ?? span, {
+    message: `the servers of ${name} can't reach each other by name: ${pod.name}.${workload.subdomain} doesn't resolve, because ${fault.reason}`,
+    label: "gives the pods no DNS names",
+    help: fault.help,
+    severity: "warning",
+  });
 }
 
 function hasOwnResolver({ pod }: Workload): boolean {
@@ -88,9 +111,13 @@ function isInCluster(host: string, { resource, subdomain, findService }: Workloa
 
 /** A pod has a DNS record only if the Service of its subdomain is headless and selects it. */
 function findServiceFault(pod: Pod, workload: Workload): NameFault | undefined {
-  const { subdomain } = workload;
+  const { subdomain, unusedService, resource } = workload;
   const service = workload.findService(subdomain);
   if (service === undefined) {
+    if (unusedService !== undefined && [unusedService, resource].every(({ namespace }) => isLiteralName(namespace))) {
+      const help = `move the Service to the pod's namespace, ${resource.namespace}`;
+      return { reason: `the Service ${subdomain} is in the namespace ${unusedService.namespace}`, help };
+    }
     const other = pod.services.find(isHeadless);
     if (other === undefined) return undefined;
     const help = `rename the Service to ${subdomain}, or use ${other.name} in \`${subdomainKey(workload)}\` and in the list`;

@@ -6,7 +6,7 @@ import { serverKey } from "../../../compiler/record/server-line.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { memoize } from "../../../support/memoize.ts";
 import { fieldsOf, textOf } from "../../hosts/containers/compose/yaml.ts";
-import type { ContainerSpec } from "../../hosts/containers/container-spec.ts";
+import { findShellSyntax, type ContainerSpec, type HealthCheck } from "../../hosts/containers/container-spec.ts";
 import { textAt, valueAt, type Resource } from "../../hosts/containers/kubernetes/resources.ts";
 import type { Pod, Workload } from "../../hosts/containers/kubernetes/workloads.ts";
 import { join, type Traced } from "../../hosts/syntax/traced.ts";
@@ -23,13 +23,16 @@ import type { ServerWorkload } from "./workloads.ts";
 /** A server without a quorum reports no mode. Only the last command of a probe decides its exit status. */
 const requiresQuorum = /(?:zkServer\.sh status|\bgrep (?:-\w+ )*["']?\^?Mode:?["']?)(?: +[\d&]?>>? ?[^\s>]+)*\s*$/;
 
-function findQuorumProbe(commands: readonly Traced[], { host, daemon }: Server): Traced | undefined {
+function findQuorumProbe(checks: readonly HealthCheck[], { host, daemon }: Server): Traced | undefined {
   const spec = host.podContainer?.specByPod[0] ?? host.container?.spec;
   // A server in read-only mode reports a mode without a quorum.
   const mayBeReadOnly = spec?.variables.some(({ text }) => text.includes("readonlymode.enabled=true"));
   if (mayBeReadOnly === true || daemon.options.has("readonlymode.enabled")) return undefined;
   // With groups, a quorum isn't a majority of the voters.
   if ([...daemon.options.keys()].some((key) => key.startsWith("group."))) return undefined;
+  const commands = checks.flatMap((check) =>
+    check.kind === "command" && findShellSyntax(check.words) === undefined ? join(check.words, " ") : [],
+  );
   return commands.find(({ text }) => {
     const command = text.replace(/\|\| *exit 1\s*$/, "");
     return requiresQuorum.test(command) && !command.includes("||");
@@ -47,15 +50,7 @@ export function* checkStartOrder({
     const { spec, siblingContainers = [] } = server.host.container ?? {};
     if (spec?.scheduling === undefined || !hasUsableList(server) || server.serverLines.length !== majorityLines.length)
       return [];
-    const commands = spec.healthChecks?.flatMap((check) =>
-      check.kind === "command"
-        ? join(
-            check.words.filter(({ text }) => !text.startsWith("CMD")),
-            " ",
-          )
-        : [],
-    );
-    const probe = findQuorumProbe(commands ?? [], server);
+    const probe = findQuorumProbe(spec.healthChecks ?? [], server);
     return probe === undefined
       ? []
       : [{ server, name: spec.name, probe, dependents: indexDependents(siblingContainers) }];
@@ -95,43 +90,75 @@ const indexDependents = memoize((project: readonly ContainerSpec[]) =>
   ),
 );
 
-export function* checkPodReadiness(servers: ServerWorkload): Iterable<Diagnostic> {
-  const { name, container, listedHosts, server, checkedDaemon, hasKnownImageAndList } = servers;
-  const probe = container && findQuorumProbe(container.readinessCommands, server);
-  if (container === undefined || probe === undefined) return;
-  const { workload } = container;
+/** A workload whose voters can't take part in an election until they are ready. */
+interface WaitingWorkload {
+  readonly servers: ServerWorkload;
+  readonly probe: Traced;
+  readonly voterCount: number;
+  /** Whether each pod starts only when the previous one is ready. */
+  readonly isOrdered: boolean;
+  /** The Services that omit a voter until it is ready, one for each such voter. */
+  readonly hidingServices: readonly string[];
+}
 
-  const voters = listedHosts.filter(({ isObserver }) => !isObserver);
-  const voterPods = workload.pods.flatMap((pod) => {
-    const entry = voters.find(({ host }) => pod.ownNames.includes(shortName(host)));
-    return entry === undefined ? [] : [{ pod, host: entry.host }];
-  });
-  const [first] = voterPods;
-  // The first pod and the servers elsewhere may be enough.
-  if (first === undefined || voters.length - voterPods.length + 1 >= majority(voters.length)) return;
+/** Takes the workloads of one ensemble, which can have one for each server. */
+export function* checkPodReadiness(workloads: readonly ServerWorkload[]): Iterable<Diagnostic> {
+  const lists = workloads.map(({ listedHosts }) => listedHosts.filter(({ isObserver }) => !isObserver));
+  // A server's own line can have 0.0.0.0, so its name comes from the other lists.
+  const hosts = [...new Set(lists.flat().map(({ host }) => host))];
+  const waiting = workloads.flatMap((each) => findWaitingVoters(each, hosts) ?? []);
+  const [first] = waiting;
+  if (first === undefined) return;
+  const voters = lists.reduce((most, list) => Math.max(most, list.length), 0);
+  let [blocked, affected] = [0, 0];
+  for (const { voterCount, isOrdered, hidingServices } of waiting) {
+    blocked += Math.max(hidingServices.length, isOrdered ? voterCount - 1 : 0);
+    affected += voterCount;
+  }
+  if (voters - blocked >= majority(voters)) return;
 
-  const { kind, value } = workload.resource;
-  const isOrdered = kind === "StatefulSet" && /^(?:OrderedReady)?$/.test(textAt(value, "spec.podManagementPolicy"));
-  const service = findServiceOf(first.host, first.pod, workload);
-  const hidesPods = service !== undefined && !publishesUnreadyPods(service);
-  if (!isOrdered && !hidesPods) return;
+  const isOrdered = waiting.some((each) => each.isOrdered);
+  const services = [...new Set(waiting.flatMap(({ hidingServices }) => hidingServices))];
+  const inServices = `the ${services.length > 1 ? "Services" : "Service"} ${formatList(services)}`;
   const changes = [
     ...(isOrdered ? ["`podManagementPolicy: Parallel`"] : []),
-    ...(hidesPods ? [`\`publishNotReadyAddresses: true\` in the Service ${service.name}`] : []),
+    ...(services.length > 0 ? [`\`publishNotReadyAddresses: true\` in ${inServices}`] : []),
   ];
   const obstacle = isOrdered ? "the second pod starts only when the first is ready" : "only ready pods are reachable";
-  yield finding(endpointUnavailable, locateText(checkedDaemon, probe) ?? servers.span, {
-    message: `${name} can't start: a pod is ready only with a quorum, but ${obstacle}`,
+  // An unreachable pod can still connect to the others. If a quorum lacks only one voter, that works with some IDs and data.
+  const isCertain = voters - affected + 1 < majority(voters);
+  yield finding(endpointUnavailable, locateText(first.servers.checkedDaemon, first.probe) ?? first.servers.span, {
+    message: `${formatList(waiting.map(({ servers }) => servers.name))} can't start: a pod is ready only with a quorum, but ${obstacle}`,
     label: "fails without a quorum",
     help: `set ${changes.join(", and ")}\nor use a probe that needs no quorum, such as \`tcpSocket\` with the client port`,
-    severity: hasKnownImageAndList ? "error" : "warning",
+    severity: isCertain && waiting.every(({ servers }) => servers.hasKnownImageAndList) ? "error" : "warning",
   });
+}
+
+function findWaitingVoters(servers: ServerWorkload, hosts: readonly string[]): WaitingWorkload | undefined {
+  const { container, server } = servers;
+  const probe = container && findQuorumProbe(container.readinessChecks, server);
+  if (container === undefined || probe === undefined) return undefined;
+  const { workload } = container;
+  const voters = workload.pods.flatMap((pod) => {
+    const host = hosts.find((each) => pod.ownNames.includes(each) || pod.ownNames.includes(shortName(each)));
+    return host === undefined ? [] : [{ service: findServiceOf(host, pod, workload) }];
+  });
+  const { kind, value } = workload.resource;
+  const startsInOrder = /^(?:OrderedReady)?$/.test(textAt(value, "spec.podManagementPolicy"));
+  const isOrdered = kind === "StatefulSet" && startsInOrder && voters.length > 1;
+  const hidingServices = voters.flatMap(({ service }) =>
+    service === undefined || publishesUnreadyPods(service) ? [] : service.name,
+  );
+  if (!isOrdered && hidingServices.length === 0) return undefined;
+  return { servers, probe, voterCount: voters.length, isOrdered, hidingServices };
 }
 
 /** The Service through which the other servers reach a pod: one of its own, or else that of its subdomain. */
 function findServiceOf(host: string, { services }: Pod, { subdomain }: Workload): Resource | undefined {
   const [first, second = subdomain] = host.split(".");
-  return services.find(({ name }) => name === first) ?? services.find(({ name }) => name === second);
+  const own = services.find(({ name, value }) => name === first || textAt(value, "spec.clusterIP") === host);
+  return own ?? services.find(({ name }) => name === second);
 }
 
 function publishesUnreadyPods({ value }: Resource): boolean {

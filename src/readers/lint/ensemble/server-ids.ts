@@ -16,7 +16,7 @@ import { ownLine, type Server } from "../../import/loose-files/server-lines.ts";
 import { finding } from "../finding.ts";
 import { locateDaemon, locateId } from "../locate.ts";
 import { remindOfKeptConfiguration, spellVariable } from "../spelling.ts";
-import { variablesFor } from "../variables.ts";
+import { requiresVariableFor, variablesFor } from "../variables.ts";
 import { nameOf, spanOfLine, type EnsembleContext } from "./context.ts";
 import { findServerList, hasUsableList, type ServerList } from "./list-separators.ts";
 import { isReplica } from "./pod-ids.ts";
@@ -169,6 +169,8 @@ function* missingVariable(
   // A directory of the host can have the file already, so this is only suspicious if another server has an ID.
   const mayHaveFile = server.host.container?.mountsIdFile === true;
   if (mayHaveFile && servers.every(({ daemon }) => daemon.id === undefined)) return;
+  // `start-rules.ts` reports that the image exits, even with that file.
+  if (mayHaveFile && requiresVariableFor(server.daemon, "myid")) return;
   const reminder = remindOfKeptId(server, expectedIds.get(server) ?? "the ID");
   const lack = id === undefined ? "no server ID" : `the image's default server ID, ${id}`;
   yield finding(myidWrong, locateDaemon(checkedDaemonOf(server)), {

@@ -41,12 +41,13 @@ export function* checkServerLists(
   sourceOf: CheckedDaemon["sourceOf"],
 ): Iterable<Diagnostic> {
   const context: EnsembleContext = { ...ensemble, checkedDaemonOf: ({ host, daemon }) => ({ host, daemon, sourceOf }) };
-  for (const workload of listRunningWorkloads(context)) {
+  const workloads = [...listRunningWorkloads(context)];
+  for (const workload of workloads) {
     yield* checkReplicas(workload);
     yield* checkPodIds(workload);
     yield* checkPodNames(workload, context);
-    yield* checkPodReadiness(workload);
   }
+  yield* checkPodReadiness(workloads);
   if (ensemble.majorityLines.length < 2) return;
   for (const server of ensemble.servers.filter(hasUsableList)) {
     yield* absentLines(server, context);

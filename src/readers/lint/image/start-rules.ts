@@ -11,12 +11,14 @@ import { ignoresVariable } from "../../hosts/containers/container-images.ts";
 import { hasForm, splitList } from "../../hosts/containers/image-lists.ts";
 import { listVariableOf } from "../../import/loose-files/recognized-service.ts";
 import type { ContainerSettings } from "../../import/loose-files/read-host.ts";
+import { linesIn } from "../../import/loose-files/server-lines.ts";
 import type { VersionMatrix } from "../version-matrix.ts";
 import { findFailingTags } from "../failing-versions.ts";
 import { finding } from "../finding.ts";
 import { locateDaemon, locateNames, type CheckedDaemon } from "../locate.ts";
 import { isParsedKey, optionNamed } from "../options.ts";
 import { spellVariable } from "../spelling.ts";
+import { variablesFor } from "../variables.ts";
 import { certaintyOfVariable } from "../certainty.ts";
 
 interface Fault {
@@ -80,7 +82,11 @@ function* checkRequiredSwitches(environment: Environment): Iterable<Fault> {
   yield { code: optionRequired, variables: switches, message, help: "set one of these variables" };
 }
 
-function isCheckable({ variables }: StartRule, environment: Environment): boolean {
+function isCheckable({ variables, must }: StartRule, environment: Environment): boolean {
+  const { daemon, host } = environment.checkedDaemon;
+  // In an ensemble, the checks of the IDs report a missing one with its number, unless a mount may have the file `myid`.
+  const requiresId = must === "all-set" && variables.includes(variablesFor(daemon, "myid")[0] ?? "");
+  if (requiresId && linesIn(daemon.options).length > 1 && host.container?.mountsIdFile !== true) return false;
   return !variables.some((name) => isUnknown(name, environment) || ignoresVariable(environment.image, name));
 }
 

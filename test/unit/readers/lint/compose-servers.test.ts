@@ -77,7 +77,11 @@ describe("networks", () => {
     ["an external network", apart({}, { back: { external: true } })],
     ["two keys for one network", apart({}, { back: { name: "zk" }, default: { name: "zk" } })],
     ["a variable", apart({ networks: ["${NET}"] })],
-    ["the host's network", apart({ network_mode: "host" })],
+    [
+      "the host's network",
+      apart({ network_mode: "host" }),
+      "warning server-list-mismatch: the server list has zk3, but",
+    ],
   ]);
 });
 
@@ -126,11 +130,117 @@ describe("published ports", () => {
     ["Swarm", publish(() => ({ target: 2181, published: 2181, mode: "host" }))],
     ["a service for each host", publish(same, {}, ["192.0.2.1", "192.0.2.2", "192.0.2.3"])],
     ["extra hosts", publish(same, { extra_hosts: ["zk1:192.0.2.1", "zk2:192.0.2.2", "zk3:192.0.2.3"] })],
-    ["the host's network", publish(same, { network_mode: "host" })],
+    ["a restart policy", publish(same, { deploy: { restart_policy: { condition: "any" } } }), "error port-clash"],
+    ["Swarm's routing mesh", publish(same, { deploy: { placement: { constraints: ["a==b"] } } }), "error port-clash"],
+    ["all addresses and one", publish((id) => ["2181:2181", "127.0.0.1:2181:2181", "2181"][id - 1]), "zk1 and zk2"],
+    ["IPv4 and IPv6", publish((id) => ["0.0.0.0:2181:2181", "[::1]:2181:2181", "2181"][id - 1])],
+    [
+      "an override that adds an address",
+      { ...project({ zk: { image, ports: [same()] } }), ...override({ zk: { ports: ["127.0.0.1:2181:2181"] } }) },
+      "error port-clash: zk publishes the host's port 2181 twice",
+    ],
+    ["equal mappings", project({ zk: { image, ports: [same(), "0.0.0.0:2181:2181"] } })],
     [
       "a profile for each host",
       project(servers((id) => ({ ports: [same()], profiles: [`h${id}`], volumes: ["./d:/data", "./l:/datalog"] }))),
     ],
+  ]);
+});
+
+describe("the host's network", () => {
+  const onHost = (ZOO_SERVERS: string, keys: Fields = {}): Files =>
+    project(servers((ZOO_MY_ID) => ({ network_mode: "host", environment: { ZOO_MY_ID, ZOO_SERVERS }, ...keys })));
+  const local = (clientPortOf: (id: number) => number): string =>
+    [1, 2, 3].map((id) => `server.${id}=localhost:288${id}:388${id};${clientPortOf(id)}`).join(" ");
+  const names = list(["zk1", "zk2", "zk3"]);
+  testCases([
+    ["the services' names", onHost(names), "warning server-list-mismatch", "warning port-clash: zk1, zk2 and zk3"],
+    ["one client port", onHost(local(() => 2181)), "error port-clash"],
+    ["different ports", onHost(local((id) => 2180 + id))],
+    ["a service for each host", onHost(list(["192.0.2.1", "192.0.2.2", "192.0.2.3"]))],
+    ["extra hosts", onHost(names, { extra_hosts: ["zk1:192.0.2.1", "zk2:192.0.2.2", "zk3:192.0.2.3"] })],
+  ]);
+});
+
+describe("a health check without a shell", () => {
+  const checking = (...test: readonly string[]): Files => project({ zk: { image, healthcheck: { test } } });
+  const problem = "warning endpoint-unavailable: .* not a shell script";
+  const pipeline = "echo srvr | nc localhost 2181 | grep Mode";
+  const waiting = servers((id) => ({
+    healthcheck: { test: ["CMD", ...pipeline.split(" ")] },
+    ...(id > 1 && { depends_on: { zk1: { condition: "service_healthy" } } }),
+  }));
+  testCases([
+    ["a pipe", checking("CMD", "echo", "ruok", "|", "nc", "localhost", "2181"), problem],
+    ["one string", checking("CMD", pipeline), problem],
+    ["one argument", checking("CMD", "echo", "ruok | nc localhost 2181"), problem],
+    ["arguments of the shell", checking("CMD-SHELL", ...pipeline.split(" ")), problem],
+    ["no deadlock", project(waiting), problem],
+    ["CMD-SHELL", checking("CMD-SHELL", pipeline)],
+    ["an explicit shell", checking("CMD", "bash", "-c", pipeline)],
+    ["a plain command", checking("CMD", "nc", "-z", "localhost", "2181")],
+  ]);
+});
+
+describe("the source of a volume", () => {
+  const included = (data: string): Files => {
+    const all = Object.entries(servers(() => ({ volumes: [`${data}:/data`, "./log:/datalog"] })));
+    const parts = all.flatMap(([name, service]) => Object.entries(project({ [name]: service }, {}, `${name}/zk.yaml`)));
+    return { ...Object.fromEntries(parts), "compose.yaml": "include: [zk1/zk.yaml, zk2/zk.yaml, zk3/zk.yaml]\n" };
+  };
+  const declared = (keysOf: (id: number) => Fields): Files =>
+    project(
+      servers((id) => ({ volumes: [`d${id}:/data`, `./log${id}:/datalog`] })),
+      { volumes: { d1: keysOf(1), d2: keysOf(2), d3: keysOf(3) } },
+    );
+  const shared = { volumes: ["./d:/data", "./l:/datalog"], deploy: { restart_policy: { condition: "any" } } };
+  testCases([
+    ["the directory of each included file", included("./data")],
+    ["their common parent", included("../data"), "error path-clash: .* directory, ./data$"],
+    ["the working directory", included("${PWD}/data"), "error path-clash: .* directory, ./data$"],
+    ["one name", declared(() => ({ name: "zk" })), "error path-clash: zk1, zk2 and zk3 .* the volume zk$"],
+    ["one device", declared(() => ({ driver_opts: { o: "bind", device: "/srv/zk" } })), "error path-clash"],
+    ["a name like another key", declared((id) => (id === 1 ? { name: "d2" } : {}))],
+    ["a template of Swarm", declared(() => ({ name: "{{.Service.Name}}" }))],
+    ["a restart policy", project(servers(() => shared)), "warning path-clash"],
+  ]);
+});
+
+describe("Confluent's image without an ID", () => {
+  const confluent = (ZOOKEEPER_SERVERS: string, keys: Fields = {}, tag = "7.4.0"): Files =>
+    project(
+      {
+        zk1: {
+          image: `confluentinc/cp-zookeeper:${tag}`,
+          environment: { ZOOKEEPER_CLIENT_PORT: 2181, ZOOKEEPER_SERVERS },
+          networks: ["outer"],
+          ...keys,
+        },
+      },
+      { networks: { outer: { external: true } } },
+    );
+  const three = "zk1:2888:3888;zk2:2888:3888;zk3:2888:3888";
+  const volumes = ["./d:/var/lib/zookeeper/data", "./l:/var/lib/zookeeper/log"];
+  const exits = "error option-required: .* requires `ZOOKEEPER_SERVER_ID`";
+  testCases([
+    ["one server", confluent("zk1:2888:3888"), exits],
+    ["an old tag", confluent("zk1:2888:3888", {}, "5.5.0"), exits],
+    ["an ensemble", confluent(three, {}), "warning data-not-persisted", "error myid-wrong"],
+    ["a directory that may have `myid`", confluent(three, { volumes }), exits],
+    ["a missing `env_file`", confluent("zk1:2888:3888", { env_file: "id.env" })],
+  ]);
+});
+
+describe("a fragment's network", () => {
+  const fragment = project({ zk: { image, networks: ["back"] } }, {}, "parts/zk.yaml");
+  const declaring = (path: string, name = "back"): Files => ({
+    ...fragment,
+    [path]: `services:\n  web:\n    image: nginx\nnetworks:\n  ${name}:\n`,
+  });
+  testCases([
+    ["in a neighbor", declaring("parts/common.yaml")],
+    ["in another directory", declaring("base/common.yaml")],
+    ["nowhere", declaring("parts/common.yaml", "front"), "warning compose-invalid"],
   ]);
 });
 

@@ -25,6 +25,10 @@ const mounts = (...pairs: readonly string[]): readonly Fields[] =>
   pairs.map((pair) => pair.split(":")).map(([name, mountPath, subPath]) => ({ name, mountPath, subPath }));
 const service = (name: string, spec: Fields): Fields => ({ kind: "Service", metadata: { name }, spec });
 const shell = (script: string): readonly string[] => ["sh", "-c", script];
+const toDocument = (resource: Fields): string =>
+  Object.entries({ apiVersion: "v1", ...resource })
+    .map(([key, value]) => `${key}: ${typeof value === "string" ? value : JSON.stringify(value)}\n`)
+    .join("");
 
 /** By default, a working ensemble of three pods with the IDs 0 to 2. */
 function writeManifest(parts: Parts): string {
@@ -45,10 +49,6 @@ function writeManifest(parts: Parts): string {
     service("hs", { clusterIP: "None", selector: { app: "zk" }, ...parts.service }),
     ...others,
   ];
-  const toDocument = (resource: Fields): string =>
-    Object.entries({ apiVersion: "v1", ...resource })
-      .map(([key, value]) => `${key}: ${typeof value === "string" ? value : JSON.stringify(value)}\n`)
-      .join("");
   return resources.map(toDocument).join("---\n");
 }
 
@@ -92,6 +92,21 @@ describe("IDs", () => {
 });
 
 describe("names", () => {
+  const unknownImage = {
+    image: "example/server:1",
+    env: [],
+    ports: [{ containerPort: 2888 }, { containerPort: 3888 }],
+  };
+  const elsewhere: Parts = {
+    hosts: named(".peers"),
+    spec: { serviceName: "peers" },
+    others: [
+      {
+        ...service("", { clusterIP: "None", selector: { app: "zk" } }),
+        metadata: { name: "peers", namespace: "test" },
+      },
+    ],
+  };
   const ownServices = named("").map((name) =>
     service(name, { selector: { "statefulset.kubernetes.io/pod-name": name } }),
   );
@@ -116,6 +131,9 @@ describe("names", () => {
     ["a wrong selector", { service: { selector: { app: "other" } } }, "warning .* doesn't select the pod"],
     ["a misnamed Service", { hosts: named(".zk"), spec: { serviceName: "zk" } }, "warning .* Service is named hs"],
     ["a Service in other files", { hosts: named(".zk"), spec: { serviceName: "zk" }, service: { clusterIP: "" } }, ""],
+    ["a Service in a different namespace", { ...elsewhere, namespace: "prod" }, "warning .* is in the namespace test"],
+    ["an unknown image", { container: unknownImage }, ""],
+    ["its wrong selector", { container: unknownImage, service: { selector: { app: "other" } } }, "doesn't select"],
     ["a misspelled pod", { hosts: ["zk-0.hs", "kz-1.hs", "zk-2.hs"] }, "warning .* has kz-1, .* lacks zk-1"],
     ["Services in other files", { hosts: ["one", "two", "three"] }, ""],
     ["a second namespace", { hosts: [...named(".hs.a.svc"), ...named(".hs.b.svc", [0, 1])], namespace: "a" }, ""],
@@ -237,4 +255,34 @@ describe("claims", () => {
     ],
     ["mounts, and an unknown directory", { spec: { volumeClaimTemplates }, container: { command } }, ""],
   ])("%s", (_, parts, problem) => expectProblem(parts, problem));
+});
+
+test.each([
+  [[1, 2, 3], {}, [/^error .* zk1, zk2 and zk3 can't start/]],
+  [[1, 2], {}, [/^warning .* zk1 and zk2 can't start/]],
+  [[3], {}, []],
+  [[1, 2, 3], { publishNotReadyAddresses: true }, []],
+])("a workload for each server, where %j need a quorum, with %j", async (probed, serviceKeys, expected) => {
+  const resources = [1, 2, 3].flatMap((id) => {
+    const labels = { app: `zk${id}` };
+    const lines = [1, 2, 3].map((each) => `server.${each}=${each === id ? "0.0.0.0" : `zk${each}`}:2888:3888;2181`);
+    const container = {
+      image: "zookeeper:3.9.4",
+      env: [
+        { name: "ZOO_MY_ID", value: `${id}` },
+        { name: "ZOO_SERVERS", value: lines.join(" ") },
+      ],
+      ...(probed.includes(id) && { readinessProbe: { exec: { command: ["zkServer.sh", "status"] } } }),
+    };
+    const template = { metadata: { labels }, spec: { containers: [container] } };
+    return [
+      { kind: "Deployment", metadata: { name: labels.app }, spec: { template } },
+      service(labels.app, { selector: labels, ...serviceKeys }),
+    ];
+  });
+  const { diagnostics } = await checkFiles({ "zk.yaml": resources.map(toDocument).join("---\n") });
+  const found = diagnostics.filter(({ code }) => code === "endpoint-unavailable");
+  expect(found.map(({ severity, code, message }) => `${severity} ${code}: ${message}`)).toEqual(
+    expected.map((pattern): unknown => expect.stringMatching(pattern)),
+  );
 });

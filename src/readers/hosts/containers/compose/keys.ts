@@ -2,7 +2,8 @@
 //
 // For example, `volumes: [./data:/data]` in /srv/zk/compose.yaml becomes `--volume=/srv/zk/data:/data`.
 import type { NodeFiles } from "../../files/node-files.ts";
-import { resolvePath, type ServiceLayer, type Project } from "./project.ts";
+import type { Mount } from "../container-spec.ts";
+import { parentDirectoryMarker, resolvePath, type ServiceLayer, type Project } from "./project.ts";
 import { interpolate, parseVariables } from "./variables.ts";
 import { entryOf, fieldsOf, listOf, textOf, textsOf, traceTexts, type YamlEntry } from "./yaml.ts";
 import { projectDirectoryMarker } from "../docker-run.ts";
@@ -175,6 +176,23 @@ function sourceOnHost(path: string, folder: string): string {
   if (path.startsWith("~")) return unknownMarker;
   if (path.startsWith("/") || folder !== "/") return resolvePath(path, folder);
   return projectDirectoryMarker + resolvePath(path, folder);
+}
+
+/** See `Mount.resolvedSource`. Undefined if the source needs no resolving, or can't be resolved. */
+export function resolveSource({ kind, source = "" }: Mount, folder: string, context: KeyContext): string | undefined {
+  const { project, layer } = context;
+  if (kind === "temporary" || source.includes(unknownMarker)) return undefined;
+  const path = kind === "host-path" ? source : boundDirectory(source, context);
+  if (path !== undefined) {
+    if (/^(?:[~/]|[A-Za-z]:)/.test(path)) return path;
+    return `.${resolvePath(path, folder)}`.replaceAll(`/${parentDirectoryMarker}`, "/..");
+  }
+  // Compose prefixes the key with the project's name, unless the volume is external or has a `name`.
+  const { external = false, name = fieldsOf(external)["name"] } = project.volumes.get(source) ?? {};
+  const { text, unset } = interpolate(textOf(name) ?? (external === false ? "" : source), layer.variables);
+  // Swarm expands a template such as `{{.Service.Name}}` for each container.
+  if (text.includes("{{")) return unknownMarker;
+  return text === "" || unset.length > 0 || text.includes(unknownMarker) ? undefined : `the volume ${text}`;
 }
 
 /** The directory of a named volume that only binds a directory of the host. */

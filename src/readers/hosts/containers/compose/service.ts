@@ -4,7 +4,7 @@ import type { ImportIssue } from "../../daemon-arguments.ts";
 import { splitTracedWords } from "../../syntax/unit.ts";
 import { serviceWith, type ComposeKey, type ServiceDefinition } from "../../init/service-definition.ts";
 import { buildComposeSpec, type ServiceValue } from "./spec.ts";
-import { expand, expandTraced, optionsFor, type KeyContext } from "./keys.ts";
+import { expand, expandTraced, optionsFor, resolveSource, type KeyContext } from "./keys.ts";
 import { mergeLayers } from "./merge.ts";
 import { readNetwork } from "./network.ts";
 import { resolvePath, type ServiceLayer, type Project } from "./project.ts";
@@ -107,7 +107,13 @@ export function readService(
 }
 
 function toServiceValue({ yaml, context }: Entry): ServiceValue {
-  return { yaml, interpolate: (text) => interpolate(text, context.layer.variables) };
+  return {
+    yaml,
+    interpolate: (text) => interpolate(text, context.layer.variables),
+    // `$PWD` is read as `.`, but it is the project's directory even in an included file.
+    resolveSource: (mount, written) =>
+      resolveSource(mount, /^\$\{?PWD\b/.test(written) ? "/" : context.layer.folder, context),
+  };
 }
 
 /** A key inside another has only its own name, such as `memory`. */

@@ -1,9 +1,10 @@
 // Reads the mounts, ports, health check, names and scheduling of a Compose service, with their positions.
 import { unknownMarker } from "../../syntax/shell-words.ts";
-import { matchAll, parseAssignment, slice, toText, type Traced } from "../../syntax/traced.ts";
+import { join, matchAll, parseAssignment, slice, toText, type Traced } from "../../syntax/traced.ts";
 import {
   parsePublishedPort,
   parseVolume,
+  runInShell,
   type ContainerSpec,
   type ContainerNetwork,
   type ContainerPort,
@@ -11,12 +12,14 @@ import {
   type Mount,
   type Scheduling,
 } from "../container-spec.ts";
-import { entryOf, fieldsOf, traceText, traceTexts, type YamlEntry } from "./yaml.ts";
+import { entryOf, fieldsOf, textOf, traceText, traceTexts, type YamlEntry } from "./yaml.ts";
 
 /** The value of a key in one file. */
 export interface ServiceValue {
   readonly yaml: YamlEntry;
   readonly interpolate: (text: Traced) => Traced;
+  /** `written` starts with the source before interpolation. */
+  readonly resolveSource: (mount: Mount, written: string) => string | undefined;
 }
 
 export interface ResolvedService {
@@ -52,12 +55,13 @@ export function buildComposeSpec(service: ResolvedService): ContainerSpec {
   };
 }
 
-function listItems({ yaml: { value }, interpolate }: ServiceValue): readonly ServiceValue[] {
-  return Array.isArray(value) ? value.map((_, index) => ({ yaml: entryOf(value, index), interpolate })) : [];
+function listItems(list: ServiceValue): readonly ServiceValue[] {
+  const { value } = list.yaml;
+  return Array.isArray(value) ? value.map((_, index) => selectField(list, index)) : [];
 }
 
-function selectField({ yaml, interpolate }: ServiceValue, key: string): ServiceValue {
-  return { yaml: entryOf(yaml.value, key), interpolate };
+function selectField(parent: ServiceValue, key: string | number): ServiceValue {
+  return { ...parent, yaml: entryOf(parent.yaml.value, key) };
 }
 
 function readScalar({ yaml, interpolate }: ServiceValue): Traced | undefined {
@@ -74,7 +78,13 @@ function readMounts({ valuesOf }: ResolvedService): readonly Mount[] | undefined
   const inMemory = valuesOf("tmpfs")
     .flatMap(readStrings)
     .flatMap((text) => Array.from(matchAll(text, /^[^:]+/g), ([target]): Mount => ({ target, kind: "temporary" })));
-  return [...valuesOf("volumes").flatMap(listItems).flatMap(readMount), ...inMemory];
+  const volumes = valuesOf("volumes")
+    .flatMap(listItems)
+    .flatMap((item) => {
+      const written = textOf(fieldsOf(item.yaml.value)["source"] ?? item.yaml.value) ?? "";
+      return readMount(item).map((mount) => ({ ...mount, resolvedSource: item.resolveSource(mount, written) }));
+    });
+  return [...volumes, ...inMemory];
 }
 
 function readMount(item: ServiceValue): readonly Mount[] {
@@ -103,7 +113,12 @@ function readPort(item: ServiceValue): readonly ContainerPort[] {
 function readHealthChecks({ valuesOf }: ResolvedService): readonly HealthCheck[] {
   const [disable] = valuesOf("healthcheck.disable").flatMap(readStrings);
   if (disable?.text === "true") return [];
-  return valuesOf("healthcheck.test").map((test) => ({ kind: "command", words: readStrings(test) }));
+  return valuesOf("healthcheck.test").map((test) => {
+    const words = readStrings(test);
+    const [form, ...rest] = words;
+    if (form?.text === "CMD") return { kind: "command", words: rest };
+    return runInShell(form?.text === "CMD-SHELL" ? rest : [join(words, " ")]);
+  });
 }
 
 const swarmKeys = ["placement", "mode", "replicas", "endpoint_mode", "update_config", "restart_policy", "labels"];
@@ -121,6 +136,7 @@ function readScheduling({ valuesOf }: ResolvedService): Scheduling {
   return {
     replicas: ["scale", "deploy.replicas"].flatMap(valuesOf).map(readScalar)[0],
     mayUseSwarm: swarmKeys.some((key) => valuesOf(`deploy.${key}`).length > 0),
+    hasPlacement: valuesOf("deploy.placement").length > 0,
     dependencies,
   };
 }

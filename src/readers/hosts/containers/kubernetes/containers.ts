@@ -44,8 +44,8 @@ export interface PodContainer {
   readonly specByPod: readonly ContainerSpec[];
   /** The variables as one pod gets them, including those from its own name and index. */
   readonly variablesIn: (pod: Pod) => ReadonlyMap<string, TracedSetting>;
-  /** The commands that have to succeed before the pod is ready. */
-  readonly readinessCommands: readonly Traced[];
+  /** The probes that have to succeed before the pod is ready. */
+  readonly readinessChecks: readonly HealthCheck[];
 }
 
 /** `isPatch` is set if Kustomize merges the workload with another one. */
@@ -125,9 +125,7 @@ function readContainer(
     sources: [...variables.sources, ...volumes.sources],
     specByPod,
     variablesIn: (each) => readVariables(container, workload, configMaps, each).values,
-    readinessCommands: ["startupProbe", "readinessProbe"].map((key) =>
-      join(traceList(valueAt(container, `${key}.exec`), "command"), " "),
-    ),
+    readinessChecks: ["startupProbe", "readinessProbe"].flatMap((key) => readProbe(container, key) ?? []),
   };
 }
 

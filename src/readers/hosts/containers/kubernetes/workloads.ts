@@ -17,6 +17,8 @@ export interface Workload {
   readonly subdomain: string;
   /** Finds a Service of the workload's namespace. One that the manifests lack can still exist. */
   readonly findService: (name: string) => Resource | undefined;
+  /** A Service that is named like the subdomain, but that selects no pod, as in a different namespace. */
+  readonly unusedService?: Resource | undefined;
 }
 
 export interface Replicas {
@@ -67,7 +69,14 @@ export function findWorkloads(resources: readonly Resource[]): readonly Workload
     ]);
     return { ...pod, ownNames: [...pod.ownNames, ...names] };
   };
-  return workloads.map((workload) => ({ ...workload, pods: workload.pods.map(withServiceNames) }));
+  return workloads.map((workload) => ({
+    ...workload,
+    pods: workload.pods.map(withServiceNames),
+    unusedService: byName
+      .get(workload.subdomain)
+      ?.slice(0, maxVariants)
+      .find((service) => !podsByService.has(service)),
+  }));
 }
 
 type ServiceIndex = ReadonlyMap<string, readonly Resource[]>;
