@@ -1,15 +1,41 @@
 // The capabilities of the editor that responses depend on.
-import { MarkupKind, type ClientCapabilities } from "vscode-languageserver";
+import {
+  CompletionItemKind,
+  CompletionItemTag,
+  InsertTextMode,
+  MarkupKind,
+  SymbolKind,
+  type ClientCapabilities,
+} from "vscode-languageserver";
 
 export type Client = ReturnType<typeof clientOf>;
 
 export function clientOf(capabilities: ClientCapabilities) {
   const { textDocument, workspace } = capabilities;
-  const item = textDocument?.completion?.completionItem;
-  const formats = textDocument?.hover?.contentFormat ?? item?.documentationFormat;
+  const { completion, publishDiagnostics: diagnostics, signatureHelp } = textDocument ?? {};
+  const item = completion?.completionItem;
+  const modes = item?.insertTextModeSupport?.valueSet;
+  const hasMarkdown = (formats: readonly MarkupKind[] = []): boolean => formats.includes(MarkupKind.Markdown);
   return {
     snippets: item?.snippetSupport === true,
-    markdown: formats?.includes(MarkupKind.Markdown) ?? false,
+    /** Whether a completion can request that the editor indent its lines. */
+    indentsOnRequest: modes?.includes(InsertTextMode.adjustIndentation) === true,
+    /** Whether the editor indents the lines of a snippet by itself, as most do. */
+    indentsSnippets: (completion?.insertTextMode ?? modes?.[0]) !== InsertTextMode.asIs,
+    deprecatedTag: item?.tagSupport?.valueSet.includes(CompletionItemTag.Deprecated) === true,
+    hasCompletionKind: kindTest(completion?.completionItemKind?.valueSet, CompletionItemKind.Reference),
+    hasDocumentSymbolKind: kindTest(textDocument?.documentSymbol?.symbolKind?.valueSet, SymbolKind.Array),
+    hasWorkspaceSymbolKind: kindTest(workspace?.symbol?.symbolKind?.valueSet, SymbolKind.Array),
+    markdown: {
+      hover: hasMarkdown(textDocument?.hover?.contentFormat),
+      completion: hasMarkdown(item?.documentationFormat),
+      signature: hasMarkdown(signatureHelp?.signatureInformation?.documentationFormat),
+    },
+    diagnosticTags: diagnostics?.tagSupport?.valueSet ?? [],
+    relatedInformation: diagnostics?.relatedInformation === true,
+    codeDescriptions: diagnostics?.codeDescriptionSupport === true,
+    preferredFixes: textDocument?.codeAction?.isPreferredSupport === true,
+    preparesRename: textDocument?.rename?.prepareSupport === true,
     /** Whether edits can name the document version that they apply to. */
     versionedEdits: workspace?.workspaceEdit?.documentChanges === true,
     /** Whether it requests the text of `mesosc:` URIs from the server. */
@@ -24,6 +50,11 @@ export function clientOf(capabilities: ClientCapabilities) {
     refreshesHints: workspace?.inlayHint?.refreshSupport === true,
     refreshesLenses: workspace?.codeLens?.refreshSupport === true,
   };
+}
+
+/** An editor without a list has the kinds of the protocol's first version. An empty list, such as CodeMirror's, accepts any kind. */
+function kindTest(listed: readonly number[] | undefined, lastOriginal: number): (kind: number) => boolean {
+  return (kind) => (listed === undefined ? kind <= lastOriginal : listed.length === 0 || listed.includes(kind));
 }
 
 /**

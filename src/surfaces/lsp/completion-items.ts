@@ -63,21 +63,22 @@ function rankOf({ rank = 1, deprecated }: Suggestion): number {
   return deprecated === true ? 9 : rank;
 }
 
+/** The first kind that the editor has is used. */
 const kinds = {
-  keyword: CompletionItemKind.Keyword,
-  starter: CompletionItemKind.Snippet,
-  option: CompletionItemKind.Property,
-  section: CompletionItemKind.Module,
-  value: CompletionItemKind.EnumMember,
-  unit: CompletionItemKind.Unit,
-  node: CompletionItemKind.Class,
-  group: CompletionItemKind.Interface,
-  ensemble: CompletionItemKind.Struct,
-  let: CompletionItemKind.Variable,
-  version: CompletionItemKind.Constant,
-  file: CompletionItemKind.File,
-  folder: CompletionItemKind.Folder,
-  code: CompletionItemKind.Event,
+  keyword: [CompletionItemKind.Keyword],
+  starter: [CompletionItemKind.Snippet],
+  option: [CompletionItemKind.Property],
+  section: [CompletionItemKind.Module],
+  value: [CompletionItemKind.EnumMember, CompletionItemKind.Value],
+  unit: [CompletionItemKind.Unit],
+  node: [CompletionItemKind.Class],
+  group: [CompletionItemKind.Interface],
+  ensemble: [CompletionItemKind.Struct, CompletionItemKind.Class],
+  let: [CompletionItemKind.Variable],
+  version: [CompletionItemKind.Constant, CompletionItemKind.Value],
+  file: [CompletionItemKind.File],
+  folder: [CompletionItemKind.Folder, CompletionItemKind.File],
+  code: [CompletionItemKind.Event, CompletionItemKind.Reference],
 } as const;
 
 /** `index` is the position in the sorted list. */
@@ -89,23 +90,25 @@ export function completionItem(
 ): CompletionItem {
   const { kind, label, detail, documentation, option, snippet = literal(label), deprecated } = suggestion;
   const { linesAt, removes } = suggestion;
-  const isSnippet = session.client.snippets && /(?<!\\)\$/.test(snippet);
-  const shown = documentation === undefined ? undefined : session.markup(documentation);
+  const { client } = session;
+  const isSnippet = client.snippets && /(?<!\\)\$/.test(snippet);
+  const requestsIndentation = isSnippet && client.indentsOnRequest && snippet.includes("\n");
+  const isIndentedByEditor = requestsIndentation || (isSnippet && client.indentsSnippets);
+  const laidOut = isIndentedByEditor ? snippet : linesAt ? indented(snippet, linesAt) : onOneLine(snippet);
+  const itemKind = kinds[kind].find(client.hasCompletionKind);
+  const shown = documentation === undefined ? undefined : session.markup(documentation, "completion");
   return {
     label,
-    kind: kinds[kind],
+    ...(itemKind === undefined ? {} : { kind: itemKind }),
     ...(detail === undefined ? {} : { detail }),
     ...(shown === undefined ? {} : { documentation: shown }),
     ...(option === undefined ? {} : { data: { uri, ...option } }),
-    ...(deprecated === true ? { tags: [CompletionItemTag.Deprecated] } : {}),
+    ...(deprecated === true && client.deprecatedTag ? { tags: [CompletionItemTag.Deprecated] } : {}),
     sortText: String(index).padStart(5, "0"),
     filterText: label,
     insertTextFormat: isSnippet ? InsertTextFormat.Snippet : InsertTextFormat.PlainText,
-    ...(isSnippet && linesAt !== undefined ? { insertTextMode: InsertTextMode.adjustIndentation } : {}),
-    textEdit: {
-      range,
-      newText: isSnippet ? snippet : withoutPlaceholders(linesAt ? indented(snippet, linesAt) : onOneLine(snippet)),
-    },
+    ...(requestsIndentation ? { insertTextMode: InsertTextMode.adjustIndentation } : {}),
+    textEdit: { range, newText: isSnippet ? laidOut : withoutPlaceholders(laidOut) },
     ...(removes === undefined ? {} : { additionalTextEdits: [{ range: session.range(removes), newText: "" }] }),
   };
 }
@@ -115,7 +118,7 @@ function onOneLine(snippet: string): string {
   return snippet.replace(/\{\n[^]*\n\}/, (block) => block.replace(/\n */g, " "));
 }
 
-/** Editors adapt a snippet to the indentation and the line endings of the file, but insert plain text as it is. */
+/** Adapts the lines to the indentation and the line endings of the file, for an editor that inserts them as they are. */
 function indented(snippet: string, at: Span): string {
   return snippet.replaceAll("\n", (at.source.text.includes("\r\n") ? "\r\n" : "\n") + indentationAt(at));
 }

@@ -65,15 +65,20 @@ export function openDiagnostics(session: Session): ReadonlyMap<string, readonly 
 export function editorDiagnostic(diagnostic: Diagnostic, session: Session): EditorDiagnostic {
   const description = describe(diagnostic);
   const { code, severity } = description;
+  const { client } = session;
   const tag = tags[code];
+  const relatedInformation = diagnostic.related.map(({ span, message }) => ({
+    location: session.location(span),
+    message,
+  }));
   return {
     range: session.range(diagnostic.span),
     severity: severities[severity],
     code,
-    ...(session.client.virtualDocuments ? { codeDescription: { href: codePageUri(code) } } : {}),
+    ...(client.virtualDocuments && client.codeDescriptions ? { codeDescription: { href: codePageUri(code) } } : {}),
     source: "mesosc",
     message: fullText(description),
-    ...(tag === undefined ? {} : { tags: [tag] }),
-    relatedInformation: diagnostic.related.map(({ span, message }) => ({ location: session.location(span), message })),
+    ...(tag !== undefined && client.diagnosticTags.includes(tag) ? { tags: [tag] } : {}),
+    ...(client.relatedInformation ? { relatedInformation } : {}),
   };
 }

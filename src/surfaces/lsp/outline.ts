@@ -20,14 +20,22 @@ const kinds: Readonly<Record<Exclude<DeclarationSyntax["kind"], "unknown-declara
   client: SymbolKind.Interface,
 };
 
-export function symbolOf(declaration: DeclarationSyntax): DocumentSymbol | undefined {
+/** Every editor has `Class`, whereas `Object` is optional. */
+export function symbolKindOf(declaration: keyof typeof kinds, hasKind: (kind: SymbolKind) => boolean): SymbolKind {
+  return hasKind(kinds[declaration]) ? kinds[declaration] : SymbolKind.Class;
+}
+
+export function symbolOf(
+  declaration: DeclarationSyntax,
+  hasKind: (kind: SymbolKind) => boolean,
+): DocumentSymbol | undefined {
   if (declaration.kind === "unknown-declaration") return undefined;
   const name = (declaration.kind === "include" ? declaration.path : subjectOf(declaration))?.span;
   const keyword = `${declaration.modifier?.text ?? ""} ${declaration.kind}`.trimStart();
   return {
     name: name === undefined ? keyword : `${keyword} ${spanText(name).replace(/^"|"$/g, "")}`,
     detail: detailOf(declaration),
-    kind: kinds[declaration.kind],
+    kind: symbolKindOf(declaration.kind, hasKind),
     range: rangeOf(declaration.span),
     selectionRange: rangeOf(name ?? keywordAt(declaration) ?? declaration.span),
     children: itemsIn(declaration).map(itemSymbol),

@@ -77,8 +77,10 @@ export function createSession({ files, disk, folder, ...given }: SessionContext)
     /** The virtual documents that the editor has requested, which an edit can change. */
     virtualDocuments: new Set<string>(),
     /** Converts Markdown to plain text for editors that don't render it. */
-    markup: (markdown: string): MarkupContent =>
-      client.markdown ? { kind: "markdown", value: markdown } : { kind: "plaintext", value: plainText(markdown) },
+    markup: (markdown: string, feature: keyof Client["markdown"]): MarkupContent =>
+      client.markdown[feature]
+        ? { kind: "markdown", value: markdown }
+        : { kind: "plaintext", value: plainText(markdown) },
   };
 }
 

@@ -74,7 +74,9 @@ const handlers = new Map<string, (params: never, document: CheckedDocument) => u
 
 function hover({ position }: TextDocumentPositionParams, { target, session, ...file }: CheckedDocument): Hover | null {
   const found = target && hoverProperty({ ...file, target }, position);
-  return found === undefined ? null : { contents: session.markup(found.text), range: session.range(found.span) };
+  return found === undefined
+    ? null
+    : { contents: session.markup(found.text, "hover"), range: session.range(found.span) };
 }
 
 function complete(
@@ -89,7 +91,7 @@ function complete(
 
 function resolveItem(item: CompletionItem, { target, session, ...file }: CheckedDocument): CompletionItem {
   const text = target && documentOption({ ...file, target }, item.label);
-  return text === undefined ? item : { ...item, documentation: session.markup(text) };
+  return text === undefined ? item : { ...item, documentation: session.markup(text, "completion") };
 }
 
 function quickFixes(
@@ -109,7 +111,7 @@ function quickFixes(
         title,
         kind: CodeActionKind.QuickFix,
         diagnostics: [editorDiagnostic(each, session)],
-        ...(safe === true && { isPreferred: true }),
+        ...(safe === true && session.client.preferredFixes && { isPreferred: true }),
         edit: workspaceEdit(edits, session),
       })),
   );

@@ -73,7 +73,7 @@ function quickFixes(
     if (fix === undefined) return [];
     const diagnostics = [...new Set(fixed)].map((each) => editorDiagnostic(atJsonCall(each), session));
     const edit = workspaceEdit(fix.edits, session);
-    const preference = isPreferred ? { isPreferred } : {};
+    const preference = isPreferred && session.client.preferredFixes ? { isPreferred } : {};
     return [{ title: fix.title, kind: CodeActionKind.QuickFix, diagnostics, ...preference, edit }];
   };
   const files = session.analyzedFiles(file.source.uri);

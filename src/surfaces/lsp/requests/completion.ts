@@ -77,12 +77,12 @@ export const completionResolve = declareRequest(CompletionResolveRequest.type, {
   if (file === undefined || typeof name !== "string") return item;
   if (typeof section === "string" && typeof offset === "number") {
     const card = documentSectionKey({ ...file, offset }, section, name);
-    return card === undefined ? item : { ...item, documentation: session.markup(card) };
+    return card === undefined ? item : { ...item, documentation: session.markup(card, "completion") };
   }
   const target = typeof daemon === "string" ? file.analysis.targets.daemons.get(daemon) : undefined;
   const facts = target?.options.get(name);
   if (target === undefined || facts === undefined || typeof version !== "string") return item;
-  return { ...item, documentation: session.markup(optionCard(facts, target, version)) };
+  return { ...item, documentation: session.markup(optionCard(facts, target, version), "completion") };
 });
 
 function complete(position: FilePosition): Completions {

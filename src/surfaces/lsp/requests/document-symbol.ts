@@ -7,7 +7,10 @@ export const documentSymbol = declareRequest(
   DocumentSymbolRequest.type,
   { documentSymbolProvider: true },
   ({ textDocument: { uri } }, session): DocumentSymbol[] | SymbolInformation[] => {
-    const symbols = session.analyzedFile(uri)?.file.declarations.flatMap((each) => symbolOf(each) ?? []) ?? [];
+    const symbols =
+      session
+        .analyzedFile(uri)
+        ?.file.declarations.flatMap((each) => symbolOf(each, session.client.hasDocumentSymbolKind) ?? []) ?? [];
     if (session.client.nestedSymbols) return symbols;
     return symbols.map(({ name, kind, range }) => ({ name, kind, location: { uri, range } }));
   },

@@ -29,10 +29,11 @@ export const hover = declareRequest(
   { hoverProvider: true },
   ({ textDocument, position }, session): Hover | null => {
     const generated = lineAt(textDocument.uri, position, session);
-    if (generated !== undefined) return { contents: session.markup(originCard(generated)) };
+    if (generated !== undefined) return { contents: session.markup(originCard(generated), "hover") };
     for (const each of session.filePositions(textDocument.uri, position)) {
       const found = hoverAt(each);
-      if (found !== undefined) return { contents: session.markup(found.text), range: session.range(found.span) };
+      if (found !== undefined)
+        return { contents: session.markup(found.text, "hover"), range: session.range(found.span) };
     }
     return null;
   },

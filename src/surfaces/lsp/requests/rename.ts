@@ -31,7 +31,7 @@ import { interpolatedKeyIn, labelTermIn } from "../labels.ts";
 
 export const rename = declareRequest(
   RenameRequest.type,
-  { renameProvider: { prepareProvider: true } },
+  ({ preparesRename }) => ({ renameProvider: preparesRename ? { prepareProvider: true } : true }),
   ({ textDocument, position, newName }, session) => {
     const named = renameableAt(session.filePositions(textDocument.uri, position), session);
     if (named === undefined) return reject("there is no name to rename here");

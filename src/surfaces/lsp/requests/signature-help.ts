@@ -17,7 +17,7 @@ export const signatureHelp = declareRequest(
     const isFile = callee === "secret" && string !== undefined && (string.text + string.rest).startsWith("file:");
     const signatures = forms.map((label) => ({
       label,
-      documentation: session.markup(doc.summary),
+      documentation: session.markup(doc.summary, "signature"),
       parameters: [{ label: label.slice(label.indexOf("(") + 1, -1) }],
     }));
     return { signatures, activeSignature: isFile ? 1 : 0, activeParameter: 0 };

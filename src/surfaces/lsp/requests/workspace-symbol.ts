@@ -1,9 +1,9 @@
 // `workspace/symbol`: searches the declarations of all clusters by name, or by the name of a node.
-import { SymbolKind, WorkspaceSymbolRequest, type SymbolInformation } from "vscode-languageserver";
+import { WorkspaceSymbolRequest, type SymbolInformation } from "vscode-languageserver";
 import { firstOfEach } from "../../../support/group-by.ts";
 import type { DeclarationSyntax } from "../../../compiler/syntax/syntax.ts";
 import { namesIn } from "../name-at.ts";
-import { symbolOf } from "../outline.ts";
+import { symbolKindOf, symbolOf } from "../outline.ts";
 import { declareRequest } from "../request.ts";
 import { uriOf } from "../documents.ts";
 import type { Analysis } from "../../../compiler/analysis.ts";
@@ -19,7 +19,7 @@ export const workspaceSymbol = declareRequest(
     const found = session.project.allClusterFiles().flatMap(({ analysis }) =>
       analysis.files.flatMap(({ declarations }) =>
         declarations.flatMap((declaration) => {
-          const symbol = symbolOf(declaration);
+          const symbol = symbolOf(declaration, session.client.hasWorkspaceSymbolKind);
           if (symbol === undefined || !matches(declaration, symbol.name, wanted)) return [];
           const { name, kind, selectionRange: range } = symbol;
           const location = { uri: uriOf(declaration.span.source.uri), range };
@@ -47,7 +47,7 @@ function entriesOf({ cluster }: Analysis, query: string, session: Session): Symb
     .slice(0, maxSymbols)
     .map(({ name, entry }) => ({
       name: `node ${name}`,
-      kind: SymbolKind.Object,
+      kind: symbolKindOf("node", session.client.hasWorkspaceSymbolKind),
       location: session.location(entry),
       containerName: cluster.name,
     }));

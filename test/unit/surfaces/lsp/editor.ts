@@ -75,15 +75,26 @@ export const capableEditor: ClientCapabilities = {
     didChangeWatchedFiles: { dynamicRegistration: true },
     workspaceEdit: { documentChanges: true },
     textDocumentContent: {},
+    symbol: { symbolKind: { valueSet: [] } },
     inlayHint: { refreshSupport: true },
     codeLens: { refreshSupport: true },
   },
   textDocument: {
     hover: { contentFormat: ["markdown", "plaintext"] },
-    completion: { completionItem: { snippetSupport: true, documentationFormat: ["markdown"] } },
-    documentSymbol: { hierarchicalDocumentSymbolSupport: true },
-    codeAction: { codeActionLiteralSupport: { codeActionKind: { valueSet: [] } } },
-    publishDiagnostics: { relatedInformation: true },
+    completion: {
+      completionItem: {
+        snippetSupport: true,
+        documentationFormat: ["markdown"],
+        tagSupport: { valueSet: [1] },
+        insertTextModeSupport: { valueSet: [1, 2] },
+      },
+      completionItemKind: { valueSet: [] },
+    },
+    signatureHelp: { signatureInformation: { documentationFormat: ["markdown"] } },
+    documentSymbol: { hierarchicalDocumentSymbolSupport: true, symbolKind: { valueSet: [] } },
+    codeAction: { codeActionLiteralSupport: { codeActionKind: { valueSet: [] } }, isPreferredSupport: true },
+    publishDiagnostics: { relatedInformation: true, tagSupport: { valueSet: [1, 2] }, codeDescriptionSupport: true },
+    rename: { prepareSupport: true },
   },
 };
 

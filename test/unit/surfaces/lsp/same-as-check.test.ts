@@ -74,7 +74,10 @@ function rangeText({ range: { start, end } }: Pick<Diagnostic, "range">): string
 }
 
 /** The command line counts columns in code points. */
-const byCodePoints: ClientCapabilities = { general: { positionEncodings: ["utf-32"] } };
+const byCodePoints: ClientCapabilities = {
+  general: { positionEncodings: ["utf-32"] },
+  textDocument: { publishDiagnostics: { relatedInformation: true } },
+};
 
 const fixtures = fileURLToPath(new URL("../../../../fixtures", import.meta.url));
 
