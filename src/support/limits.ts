@@ -2,6 +2,10 @@
 
 /** In bytes. Applies to each file that mesosc reads: cluster files, what they refer to, and the configuration of nodes. */
 export const maxFileSize = 64e6;
+/** In bytes: the state file, and any other file of mesosc's own that is read as one string. state_file.py has the same limit. */
+export const maxOwnFileSize = 500e6;
+/** In bytes: the output's manifest, which is read line by line. An agent with a firewall takes about 6 kB. */
+export const maxOutputManifestSize = 2e9;
 /** Files in one cluster, counting all includes. */
 export const maxFiles = 20_000;
 /** Includes that match no file. */

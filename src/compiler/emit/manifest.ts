@@ -19,6 +19,7 @@ import { closeSync, lstatSync, openSync, readSync } from "node:fs";
 import { StringDecoder } from "node:string_decoder";
 import { bundleRecord } from "../generate/bundles.ts";
 import type { NodeTree, TreeFile } from "../generate/tree.ts";
+import { maxFileSize, maxOutputManifestSize, maxOwnFileSize } from "../../support/limits.ts";
 import { memoize } from "../../support/memoize.ts";
 import { recordFormat, storedBundle, storedService } from "../record/stored.ts";
 import { Secret } from "../../support/secret.ts";
@@ -195,9 +196,12 @@ export function openManifest(root: string, shown: string): OpenManifest | Output
   const status = lstatSync(`${root}/${MANIFEST}`, { throwIfNoEntry: false });
   if (status === undefined) return undefined;
   if (!status.isFile()) return outputProblem(damaged, { path, what: `it is ${kindOf(status)}` });
+  if (status.size > maxOutputManifestSize)
+    return outputProblem(damaged, { path, what: `it is larger than ${maxOutputManifestSize / 1e9} GB` });
   const opened = openLines(() => linesOf(ownFile(root, MANIFEST)));
   if (opened !== undefined) return opened.format > recordFormat ? outputProblem(newer, { path }) : opened;
   const text = textOf(root);
+  if (text === undefined) return manifestDamage(root, shown);
   const format = Number(/^[^]{0,200}?"format":\s*(\d+)/.exec(text)?.[1] ?? 1);
   if (format > recordFormat) return outputProblem(newer, { path });
   const value = parseJson(text);
@@ -209,7 +213,9 @@ export function openManifest(root: string, shown: string): OpenManifest | Output
   return laidOut === undefined ? manifestDamage(root, shown) : { ...laidOut, header: "", format };
 }
 
-function textOf(root: string): string {
+/** Undefined if the manifest is too large for one string. */
+function textOf(root: string): string | undefined {
+  if ((lstatSync(`${root}/${MANIFEST}`, { throwIfNoEntry: false })?.size ?? 0) > maxOwnFileSize) return undefined;
   return withoutMark(decodeText(readOwn(root, MANIFEST) ?? Buffer.of()));
 }
 
@@ -220,6 +226,11 @@ export function manifestDamage(
   entry?: { readonly node: string; readonly what: string },
 ): OutputProblem {
   const text = textOf(root);
+  if (text === undefined) {
+    const what =
+      entry?.what ?? `it is larger than ${maxOwnFileSize / 1e6} MB, and not in the format that mesosc writes`;
+    return outputProblem(damaged, { path: `${shown}/${MANIFEST}`, what });
+  }
   const at = (offset: number, what: string): OutputProblem => {
     const line = text.slice(0, offset).split("\n").length;
     return outputProblem(damaged, { path: `${shown}/${MANIFEST}`, line, what });
@@ -300,7 +311,7 @@ function openLines(read: () => Iterable<string>): OpenManifest | undefined {
   };
 }
 
-/** Reads a file in chunks. */
+/** Reads a file in chunks. Stops within a line that is far too long for an entry, so that the manifest appears truncated. */
 function* linesOf(path: string): Generator<string> {
   const file = openSync(path, "r");
   try {
@@ -313,6 +324,7 @@ function* linesOf(path: string): Generator<string> {
       lines[0] = rest + (lines[0] ?? "");
       rest = lines.pop() ?? "";
       yield* lines;
+      if (rest.length > maxFileSize) return;
     }
     yield rest + decoder.end();
   } finally {

@@ -167,12 +167,12 @@ Give each cluster its own output directory; the state file is named after that d
     "use a separate output directory for each cluster; if you renamed the cluster, run `mesosc apply --set adopt=all`, or compile with --force and roll out with -e mesosc_adopt=all",
 };
 
-export const stateUnreadable: OutputCode<{ path: string; reason: string }> = {
+export const stateUnreadable: OutputCode<{ path: string; reason: string; help?: string | undefined }> = {
   code: "state-unreadable",
   title: "unreadable state file",
   why: `The state file, such as out.deployed, exists but can't be read. Without it, a plan would treat running servers as new, so mesosc stops. A common cause is a rollout by a different user.`,
   message: ({ path, reason }) => `cannot read the state file ${path}: ${reason}`,
-  help: ({ path }) => `make ${path} a file that you can read`,
+  help: ({ path, help }) => help ?? `make ${path} a file that you can read`,
 };
 
 export const stray: OutputCode<{ path: string }> = {

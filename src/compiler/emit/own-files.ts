@@ -23,6 +23,7 @@ import {
   type Stats,
 } from "node:fs";
 import { dirname, isAbsolute, join, relative, resolve } from "node:path";
+import { maxOwnFileSize } from "../../support/limits.ts";
 import { unsafePath } from "./output-codes.ts";
 import { isInGit, isSafePath, parentOf } from "./output.ts";
 import { OutputError, outputProblem } from "./problem.ts";
@@ -64,7 +65,8 @@ export function ownFile(root: string, name: string): string {
 /** Undefined if the file doesn't exist. */
 export function readOwn(root: string, name: string): Buffer | undefined {
   const path = ownFile(root, name);
-  return statusOf(path) && readFileSync(path);
+  const status = statusOf(path);
+  return status && readWhole(path, status);
 }
 
 /**
@@ -75,6 +77,11 @@ export function readMounted(path: string): Buffer | undefined {
   const status = attempt(() => statSync(path, { throwIfNoEntry: false }), "ENOTDIR");
   if (status === undefined || "errno" in status) return undefined;
   if (!status.isFile()) throw refusal(path, `is ${isLink(path) ? "a link to " : ""}${kindOf(status)}`);
+  return readWhole(path, status);
+}
+
+function readWhole(path: string, { size }: Stats): Buffer {
+  if (size > maxOwnFileSize) throw refusal(path, `is larger than ${maxOwnFileSize / 1e6} MB`, "restore the file");
   return readFileSync(path);
 }
 

@@ -1,6 +1,7 @@
 // The state file next to the output directory, with which the checks compare a cluster with the deployed state.
 import { statSync } from "node:fs";
 import { basename, dirname } from "node:path";
+import { maxOwnFileSize } from "../../support/limits.ts";
 import { lineOfOtherCluster, parseState, type StateLine } from "../record/state-file.ts";
 import type { DigestOf } from "../record/stored.ts";
 import { decodeText } from "../text/decode.ts";
@@ -32,12 +33,15 @@ export function readState(output: OutputLocation, digestOf?: DigestOf): readonly
 }
 
 function stateText(file: string, path: string): string {
-  const unreadable = (reason: string): OutputError => new OutputError(outputProblem(stateUnreadable, { path, reason }));
+  const unreadable = (reason: string, help?: string): OutputError =>
+    new OutputError(outputProblem(stateUnreadable, { path, reason, help }));
   try {
     if (!pathExists(file)) return "";
     const status = statSync(file, { throwIfNoEntry: false });
     if (status === undefined) throw unreadable("it is a broken symbolic link");
     if (!status.isFile()) throw unreadable(`it is ${kindOf(status)}`);
+    if (status.size > maxOwnFileSize)
+      throw unreadable(`it is larger than ${maxOwnFileSize / 1e6} MB`, `restore ${path} from version control`);
     return decodeText(readMounted(file) ?? Buffer.of());
   } catch (error) {
     const errno = errnoOf(error);

@@ -1,5 +1,14 @@
 // A state file or manifest that can't be used is an error in every command that reads it.
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  truncateSync,
+  writeFileSync,
+} from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { readState } from "../../../../src/compiler/emit/state-file.ts";
@@ -81,12 +90,25 @@ describe("a merge conflict in the state file", () => {
 test.each<readonly [string, (path: string) => void]>([
   ["a directory", (path) => mkdirSync(path)],
   ["a broken symbolic link", (path) => symlinkSync("nowhere", path)],
+  ["larger than 500 MB", (path) => (writeFileSync(path, ""), truncateSync(path, 501e6))],
 ])("a state file that is %s is an error", async (what, create) => {
   const { run, statePath } = await project();
   create(statePath);
   expect((await run("plan", "c.mesos")).messages).toContain(
     `error[state-unreadable]: cannot read the state file out.deployed: it is ${what}\n`,
   );
+});
+
+test.each([
+  [600e6, "500 MB, and not in the format that mesosc writes"],
+  [3e9, "2 GB"],
+])("a manifest that has grown to %d bytes is an error", async (size, limit) => {
+  const { folder, run } = await project();
+  truncateSync(join(folder, "out/mesosc.json"), size);
+  for (const command of ["plan", "compile"])
+    expect((await run(command, "c.mesos")).messages).toContain(
+      `out/mesosc.json is damaged: it is larger than ${limit}\n`,
+    );
 });
 
 test("an empty state file counts as missing, but one whose services were all removed doesn't", async () => {

@@ -19,6 +19,9 @@ from pathlib import Path
 from ..base.errors import RolloutError
 from .records import NewerFormatError, Record
 
+MAX_BYTES = 500_000_000
+"""The same as `maxOwnFileSize` in src/support/limits.ts."""
+
 
 class State:
     """The records, in the order of their lines."""
@@ -54,6 +57,8 @@ class State:
 
 def read(file: Path, key: bytes = b"") -> State:
     try:
+        if file.stat().st_size > MAX_BYTES:
+            raise RolloutError(f"The state file {file} can't be read: it is larger than {MAX_BYTES // 10**6} MB.")
         content = file.read_bytes()
     except FileNotFoundError:
         if file.is_symlink():
