@@ -66,6 +66,8 @@ export interface CertificateSettings {
   readonly root: string;
   /** Where the private files are, unless `directory` has them. Like `directory` and `root`. Undefined if `directory` is set. */
   readonly keys?: { readonly directory: string; readonly root: string } | undefined;
+  /** If `directory` is set, the default directories, where files may have been left. `shown` is relative to the main cluster file. */
+  readonly unusedRoots?: readonly { readonly root: string; readonly shown: string }[];
   readonly validitySeconds: number;
   readonly renewBeforeSeconds: number;
   readonly issuer: "mesosc" | "external";

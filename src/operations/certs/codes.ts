@@ -11,12 +11,13 @@ export const caDates: OutputCode<{ path: string; reason: string; isEarly: boolea
     isEarly ? "check this machine's clock" : "replace it with `mesosc certs --new-ca`, and run `mesosc apply`",
 };
 
-export const caUnavailable: OutputCode<{ path: string; reason: string }> = {
+export const caUnavailable: OutputCode<{ path: string; reason: string; help: string | undefined }> = {
   code: "certs-ca-unavailable",
   title: "CA can't issue certificates",
   why: `The directory already belongs to a CA, but the CA's key or certificate is missing, or they don't match. This is normal in a fresh checkout, because Git ignores keys. The running cluster wouldn't trust a new CA, so mesosc only creates one with --new-ca.`,
   message: ({ path, reason }) => `can't issue certificates: ${path} ${reason}`,
-  help: () =>
+  help: ({ help }) =>
+    help ??
     "restore the file and any other missing keys; the files that `mesosc certs` replaced are in previous/\nif the keys are lost, fetch the deployed ones and replace the CA with `mesosc certs --recover --new-ca`\n`mesosc certs --check` needs no keys",
 };
 

@@ -30,6 +30,12 @@ import { findStrayKeys, moveStrayKeys } from "../compat/certs/stray-keys.ts";
 
 const LOCK = ".mesosc-lock";
 
+/** A default directory that the cluster file has replaced with its own `directory`. */
+interface UnusedRoot {
+  readonly root: string;
+  readonly shown: string;
+}
+
 /** Changes stay in memory until `update` commits them. File names are relative to the directory. */
 export class CertificateDirectory {
   readonly root: string;
@@ -38,13 +44,15 @@ export class CertificateDirectory {
   readonly keyRoot: string;
   /** False if the cluster file names the directory. */
   private readonly isDefault: boolean;
+  private readonly unusedRoots: readonly UnusedRoot[];
   private readonly changes = new Map<string, Buffer | undefined>();
 
   /**
    * If `defaultKeyRoot` doesn't exist, and `root` already has private files, they stay in `root`, because
    * the user's backups expect them there.
    */
-  constructor(root: string, shownRoot: string, defaultKeyRoot = root) {
+  constructor(root: string, shownRoot: string, defaultKeyRoot = root, unusedRoots: readonly UnusedRoot[] = []) {
+    this.unusedRoots = unusedRoots;
     this.root = root;
     this.shownRoot = shownRoot;
     this.keyRoot = defaultKeyRoot;
@@ -117,9 +125,16 @@ export class CertificateDirectory {
     if (this.changes.has(file) || !this.has(file)) return this.changes.get(file);
     const path = this.pathOf(file);
     const status = statSync(path, { throwIfNoEntry: false });
-    if (status === undefined) throw this.damaged(file, "is a broken symbolic link");
+    if (status === undefined) throw this.damaged(file, "is a broken symbolic link", this.adviceToMove(file));
     if (!status.isFile()) throw this.damaged(file, "is not a regular file");
     return readMounted(path);
+  }
+
+  /** The help for a missing file that was left in a default directory when the user set `directory`. */
+  adviceToMove(file: string): string | undefined {
+    const left = this.unusedRoots.find(({ root }) => existsSync(join(root, file)));
+    if (left === undefined) return undefined;
+    return `${left.shown} has ${file}, but mesosc doesn't use that directory, because \`directory\` is set\nif the files there are current, move them all to ${this.displayPath()}, replacing the links of the same names`;
   }
 
   damaged(file: string, reason: string, help?: string): OutputError {

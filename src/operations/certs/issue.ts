@@ -78,7 +78,9 @@ async function installNewCa(inventory: Inventory): Promise<void> {
 function readIssuer({ directory, trusted, policy }: Inventory): Issuer {
   const { ca, caKey } = certificateFiles;
   const unavailable = (file: string, reason: string): OutputError =>
-    new OutputError(outputProblem(caUnavailable, { path: directory.displayPath(file), reason }));
+    new OutputError(
+      outputProblem(caUnavailable, { path: directory.displayPath(file), reason, help: directory.adviceToMove(file) }),
+    );
   if (trusted.length === 0) throw unavailable(ca, "is missing");
   const key = readKey(directory, caKey);
   if (key === undefined) throw unavailable(caKey, "is missing");

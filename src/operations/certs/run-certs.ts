@@ -51,6 +51,7 @@ export async function runCerts(cluster: Cluster, options: CertsOptions): Promise
     cluster.certificates.root,
     options.displayPath,
     cluster.certificates.keys?.root,
+    cluster.certificates.unusedRoots,
   );
   rejectOutputDirectory(directory, options.output);
   const required = requiredCertificates(cluster);
@@ -99,7 +100,8 @@ async function updateCertificates(inventory: Inventory, options: CertsOptions): 
 function requireCa({ directory, entries, trusted, problems }: Inventory): void {
   if (trusted.length > 0 || entries.every(({ chain }) => chain.length === 0)) return;
   const path = directory.displayPath(certificateFiles.ca);
-  problems.push(outputProblem(damaged, { path, reason: "is missing", help: "restore and commit it: it has no key" }));
+  const help = directory.adviceToMove(certificateFiles.ca) ?? "restore and commit it: it has no key";
+  problems.push(outputProblem(damaged, { path, reason: "is missing", help }));
 }
 
 function checkCaDates({ directory, entries, trusted, policy, problems }: Inventory): void {

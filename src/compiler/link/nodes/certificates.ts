@@ -37,8 +37,9 @@ export function readCertificateSettings(
   const isUsable = given !== "" && !given.startsWith("~");
   if (datum !== undefined && !isUsable)
     rejectValue(datum, { name: "directory" }, 'a directory such as "certs/prod" or "/srv/pki", without `~`', report);
-  const directory = isUsable ? given : `certs/${cluster.name}`;
-  const keys = `${secretsDirectory}/${directory}`;
+  const usual = `certs/${cluster.name}`;
+  const directory = isUsable ? given : usual;
+  const keys = `${secretsDirectory}/${usual}`;
   const from = entry?.keySpan.source ?? main;
 
   const validitySeconds = secondsOf("validity", written);
@@ -54,6 +55,9 @@ export function readCertificateSettings(
     from,
     root: host.resolvePath?.(directory, from) ?? directory,
     keys: isUsable ? undefined : { directory: keys, root: host.resolvePath?.(keys, from) ?? keys },
+    unusedRoots: isUsable
+      ? [keys, usual].map((shown) => ({ root: host.resolvePath?.(shown, main) ?? shown, shown }))
+      : [],
     validitySeconds,
     renewBeforeSeconds,
     issuer: written.get("issuer")?.text === "external" ? "external" : "mesosc",

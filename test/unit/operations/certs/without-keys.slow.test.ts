@@ -121,3 +121,22 @@ test("a clone compiles to an output directory that has only the committed variab
   expect(await run(project, "compile --format ansible")).toMatchObject({ exitCode: 0 });
   expect(project.read("out/group_vars/all.yml")).toContain("keep_drift");
 });
+
+test.each([
+  ["is the default directory", "certs/c", "true"],
+  ["has the moved certificates", "pki/a/b", "mkdir -p pki/a; mv certs/c pki/a/b"],
+])("if `directory` %s, keys that were left in secrets/ are pointed out", async (_, directory, move) => {
+  const project = new Project(
+    "cluster c { os = debian12 }\nnode z1 at 127.9.9.1\nensemble main on z1 { tls = true }\n",
+  );
+  await project.certs();
+  project.sh(move);
+  project.edit("debian12", `debian12  certificates { directory = "${directory}" }`);
+  const { messages } = await project.certs("--renew", "z1");
+  expect(messages).toMatch(/help: secrets\/certs\/c has (ca\.key|nodes\/z1\.pem), but/);
+  expect(messages).not.toContain("--new-ca");
+
+  project.sh(`cd secrets/certs/c; for f in $(find . -type f); do mv $f ../../../${directory}/$f.new; done
+    cd ../../../${directory}; for f in $(find . -name '*.new'); do mv $f \${f%.new}; done`);
+  expect((await project.certs("--renew", "z1")).exitCode).toBe(0);
+});
