@@ -252,7 +252,7 @@ function validateRemaining(
   }
   const declared = { cluster: declarations.cluster, roles: daemons.roles };
   checkLabels(nodes, declared, uses, context);
-  checkDataLabels(nodes, declared, uses, report);
+  checkDataLabels(nodes, declared, uses, context);
   checkGroups(declarations, nodes, context);
   checkLets(declarations, resolver);
   for (const file of files) checkStrings(file, report);

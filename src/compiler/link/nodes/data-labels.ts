@@ -1,19 +1,23 @@
 // Reports the fields in the data of nodes that were probably meant to have an effect, but have none. Most unused fields are
 // meant for other tools, so far fewer are reported than in a node's block (labels.ts).
 import { groupsOfSeveral } from "../../../support/group-by.ts";
+import { memoizeText } from "../../../support/memoize.ts";
 import type { Report } from "../../catalog/value-type.ts";
 import { diagnose, replaceText, type Words } from "../../diagnostics/code.ts";
-import { mistyped } from "../../diagnostics/nearest.ts";
+import { mistyped, nearest } from "../../diagnostics/nearest.ts";
 import { isPasswordKey } from "../../diagnostics/source-passwords.ts";
 import { didYouMean } from "../../diagnostics/wording.ts";
 import { failureDomainFor, failureDomains } from "../../model/failure-domains.ts";
 import { roleTitle } from "../../model/role-title.ts";
 import { excerpt } from "../../syntax/problem.ts";
+import type { Targets } from "../../targets/target.ts";
 import { spanText, type Span } from "../../text/source.ts";
 import { labelInconsistent, labelUnused } from "../codes.ts";
+import type { LinkContext } from "../context.ts";
 import type { Declared } from "../keys/destinations.ts";
+import { languageNames } from "../values/language-settings.ts";
 import { asValue } from "./label-selectors.ts";
-import { contradictsId, listLabeledIds, possibleServerId } from "./labels.ts";
+import { contradictsId, findMistypedSetting, listLabeledIds, possibleServerId } from "./labels.ts";
 import { describeMembership, readIntent } from "./membership-labels.ts";
 import type { NodeDraft, Nodes } from "./nodes.ts";
 
@@ -22,7 +26,7 @@ export function checkDataLabels(
   { drafts }: Nodes,
   declared: Declared,
   uses: ReadonlyMap<string, unknown>,
-  report: Report,
+  { targets, report }: Pick<LinkContext, "targets" | "report">,
 ): void {
   const usedKeys = [...uses.keys()].flatMap((path) => (path.startsWith("node.") ? path.slice("node.".length) : []));
   const isUsed = new Set([...usedKeys, ...failureDomains]);
@@ -37,6 +41,7 @@ export function checkDataLabels(
     const owners = fromData.filter(({ node, block }) => node.settings.has(key) && !block.settings.has(key));
     const finding =
       findMisnamed(key, knownKeys, owners) ??
+      findSetting(key, owners, targets) ??
       findServerId(key, owners, declared) ??
       findObserver(key, owners, declared);
     const span = finding?.draft.node.settings.get(key)?.span;
@@ -95,6 +100,25 @@ function findMisnamed(key: string, usedKeys: readonly string[], owners: readonly
       : `\`${key}\` isn't a failure domain, so mesosc doesn't check that quorums survive the loss of a ${domain}`;
   const help = `rename the field, or add \`{ ${meant} = "\${node.${key}}" }\` to the \`node\` declaration`;
   return { draft, words: { message, label: didYouMean(meant, undefined), help } };
+}
+
+/** `"inti": "sysv"`. `user` is left out, because data can't set it. */
+function findSetting(key: string, owners: readonly NodeDraft[], targets: Targets): Finding | undefined {
+  if (nearest(key.toLowerCase(), languageNames("node")) === undefined || languageNames("node").includes(key))
+    return undefined;
+  const meantWith = memoizeText((text) => findMistypedSetting(key, text, targets));
+  for (const draft of owners) {
+    const meant = meantWith(draft.node.settings.get(key)?.text ?? "");
+    if (meant === undefined || meant === "user") continue;
+    if (draft.block.settings.get(meant)?.keySpan.source === draft.node.entry?.source) continue;
+    const words = {
+      message: `the field \`${key}\` of ${draft.node.name} is only a label, and doesn't set \`${meant}\``,
+      label: didYouMean(meant, undefined),
+      help: `rename the field to \`${meant}\``,
+    };
+    return { draft, words };
+  }
+  return undefined;
 }
 
 function findServerId(key: string, owners: readonly NodeDraft[], { roles }: Declared): Finding | undefined {

@@ -26,7 +26,7 @@ import { describeMembership, readIntent } from "./membership-labels.ts";
 import { addressFields } from "./node-data.ts";
 import type { NodeDraft, Nodes } from "./nodes.ts";
 
-/** Short names are often similar by chance: `unit` isn't a misspelled `init`. */
+/** Short names are often similar by chance: `unit` need not be a misspelled `init`. */
 const minLength = 5;
 
 /** A setting in a node's block. */
@@ -139,7 +139,7 @@ function describeLabel(label: Label, guesses: Guesses, context: Context): (Words
     describeRoleLabel(label, guesses.roleSetting, context) ??
     describeDomain(key, guesses.failureDomain, block) ??
     describeFirewall(key, guesses.firewallSetting, block) ??
-    describePlatform(key, value, block, context.targets) ??
+    describeNodeSetting(key, value, block, context.targets) ??
     describeAmendment(label, guesses.roleSetting)
   );
 }
@@ -327,10 +327,43 @@ function describeSetting(
   return written && setting !== undefined ? explainFreeFormKey(written, declared, setting) : undefined;
 }
 
-/** `OS = rhel9` or `distro = rhel9`, and the other short settings in the wrong case. */
-function describePlatform(key: string, value: ValueSyntax, { settings }: Block, targets: Targets): Words | undefined {
-  const isPlatform = targets.platforms.has(plainText(value) ?? "");
-  const meant = languageNames("node").find((name) => name === key.toLowerCase()) ?? (isPlatform ? "os" : undefined);
+/**
+ * The setting of a node that a label is a typo of: `inti` whatever its value, and `unit` only with a value such as `sysv`.
+ * `describeFirewall` handles `firewall`.
+ */
+export function findMistypedSetting(key: string, text: string, targets: Targets): string | undefined {
+  const written = key.toLowerCase();
+  const near = nearest(written, languageNames("node"));
+  if (near === undefined || firewallSettings.includes(near)) return undefined;
+  const values = valuesOf(near, targets);
+  if (values?.includes(text.toLowerCase()) === true) return near;
+  const letters = (name: string): string => [...name].sort().join("");
+  if (written !== near && letters(written) === letters(near)) return near;
+  // `usr` is a typo, but `use` and `users` are words of their own.
+  const hasSameEnds = written.at(0) === near.at(0) && written.at(-1) === near.at(-1);
+  return values === undefined && written !== near && hasSameEnds ? mistyped(written, [near]) : undefined;
+}
+
+/** Undefined if the setting's values can't be listed. */
+function valuesOf(setting: string, { platforms, inits, daemons }: Targets): readonly string[] | undefined {
+  if (setting === "os") return [...platforms.keys()];
+  if (setting === "init") return [...inits.keys()];
+  if (setting === "packaging") return [...daemons.values()].flatMap(({ packagings }) => Object.keys(packagings));
+  return languageSetting(setting, "node")?.facts.values;
+}
+
+/** `OS = rhel9`, `distro = rhel9`, `init_system = sysv` or `inti = sysv`. Longer misspellings are errors. */
+function describeNodeSetting(
+  key: string,
+  value: ValueSyntax,
+  { settings }: Block,
+  targets: Targets,
+): Words | undefined {
+  const text = plainText(value) ?? "";
+  const isInit = /^init[-_.]?[a-z]+$/i.test(key) && targets.inits.has(text);
+  const meant =
+    languageNames("node").find((name) => name === key.toLowerCase()) ??
+    (targets.platforms.has(text) ? "os" : isInit ? "init" : findMistypedSetting(key, text, targets));
   if (meant === undefined || settings.has(meant)) return undefined;
   return { message: `\`${key}\` has no effect in a node block`, label: didYouMean(meant, undefined), nearest: meant };
 }

@@ -454,9 +454,17 @@ describe("a label that silently misses its purpose", () => {
   test.each([
     ["amend node a2 { cpu = 8 }", hosts, "label-unused cluster.mesos cpu"],
     ["amend node a2 { gc_delay = 1d }", hosts, "label-unused cluster.mesos gc_delay"],
+    ["", withA2({ inti: "sysv" }), 'label-unused h.json "sysv"'],
+    ["", withA2({ OS: "rhel9" }), 'label-unused h.json "rhel9"'],
+    ["", withA2({ packging: "tarball" }), 'label-unused h.json "tarball"'],
     ["client kafka at pool = a", { ...hosts, a10: { ...hosts.a10, pool: "A" } }, 'label-inconsistent h.json "A"'],
   ])("is reported: %s", (more, data, expected) => {
     expect(found(analyzed(prod + more, data))).toEqual([expected]);
+  });
+
+  test("isn't suspected in the fields of other tools", () => {
+    const fields = { OS: "Linux", unit: 12, users: 3, host: "h", cgroup: "/a", Version: 7, init: "sysv", int: "sysv" };
+    expect(found(analyzed(prod, withA2(fields))).filter((each) => each.startsWith("label-"))).toEqual([]);
   });
 
   test("is reported although the block has a default", () => {

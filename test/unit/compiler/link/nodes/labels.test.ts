@@ -100,3 +100,20 @@ test("the suggested reference to an option is accepted", () => {
   for (const code of ["label-unused", "wrong-type"])
     expect(messages(code, cluster("maxClientCnxns = 5", reference))).toEqual([]);
 });
+
+test.each([
+  ["inti = sysv", "init"],
+  ["niit = sys5", "init"],
+  ["int = upstart", "init"],
+  ["init_system = sysv", "init"],
+  ["usr = zk", "user"],
+  ["uesr = zk", "user"],
+])("`%s` was meant as `%s`", (label, setting) => {
+  expect(codesWith(label)).toEqual(["label-unused"]);
+  expect(afterFix("label-unused", withLabel(label))).toContain(`{ ${label.replace(/\w+/, setting)} }`);
+});
+
+test.each(["unit = 12", "int = eth0", "use = batch", "role = db", "host = h1", "tier = 1", "driver = systemd"])(
+  "`%s` is only a label",
+  (label) => expect(codesWith(label)).toEqual([]),
+);
