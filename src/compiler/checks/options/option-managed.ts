@@ -3,6 +3,9 @@ import { inVersionRange } from "../../catalog/version.ts";
 import { advise, assignment, removal, type Help } from "../../diagnostics/advice.ts";
 import { joinNames } from "../../link/names/collapse-ranges.ts";
 import type { Role } from "../../model/cluster.ts";
+import { formatList } from "../../diagnostics/wording.ts";
+import { isServerKey } from "../../record/server-line.ts";
+import { adviseOnServerLines } from "./pasted-servers.ts";
 import { declareRoleCheck } from "../check.ts";
 import { removeSetting } from "../fixes.ts";
 import { firstOfEach } from "../../../support/group-by.ts";
@@ -18,14 +21,27 @@ export default declareRoleCheck({
   title: "option managed by mesosc",
   why: `mesosc sets some options itself, because they must match on all nodes, such as the list of an ensemble's servers and which of them vote. If they were set manually for one role, they would eventually differ. ZooKeeper does not compare the server lists of its members, and different lists can lead to two leaders. A few other options would prevent a service from running at all: \`help\` prints the usage and exits.`,
   bad: `
-ensemble main on m[1..3] { server.1 = "10.0.0.7:2888:3888" }
+ensemble main on m[1..3] { server.7 = "10.0.0.1:2888:3888" }
                            ^^^^^^^^ set by mesosc`,
-  good: `
-node m1      at 10.0.0.7
-node m[2..3] at 10.0.0.[2..3]`,
+  good: "ensemble main on m[1..3] { ids = { m1: 7 } }",
   *checkRole(role) {
-    const managed = managedSettings(role);
-    for (const { span, setting, facts, member, value } of firstOfEach(managed, ({ span }) => spanKey(span))) {
+    const managed = firstOfEach(managedSettings(role), ({ span }) => spanKey(span));
+    const lines = managed.filter(({ setting }) => role.kind === "ensemble" && isServerKey(setting.option.name));
+    const [first] = lines.sort((left, right) => left.span.start - right.span.start);
+    if (role.kind === "ensemble" && first !== undefined) {
+      const names = formatList(lines.map(({ setting }) => `\`${setting.option.name}\``));
+      const advice = adviseOnServerLines(
+        role,
+        lines.map(({ setting }) => setting),
+      );
+      yield {
+        span: first.span,
+        message: `${names} cannot be set manually: ${first.facts.why}`,
+        label: "set by mesosc",
+        ...(advice ?? { help: first.facts.help }),
+      };
+    }
+    for (const { span, setting, facts, member, value } of managed.filter((each) => !lines.includes(each))) {
       const { why, instead, help } = facts;
       yield {
         span,

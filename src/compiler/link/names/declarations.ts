@@ -1,4 +1,6 @@
 // Groups all declarations except nodes by kind, and reports invalid and duplicate names.
+import { groupBy } from "../../../support/group-by.ts";
+import { memoizeText } from "../../../support/memoize.ts";
 import type { Report } from "../../catalog/value-type.ts";
 import { diagnose, type Diagnostic, type Words } from "../../diagnostics/code.ts";
 import {
@@ -17,7 +19,7 @@ import {
   type WordSyntax,
 } from "../../syntax/syntax.ts";
 import type { Targets } from "../../targets/target.ts";
-import { partOf, type Span } from "../../text/source.ts";
+import { partOf, spanText, type Span } from "../../text/source.ts";
 import { duplicateName, nameMalformed } from "../codes.ts";
 import { nameFault } from "./legal-name.ts";
 import { collectPasswordLets } from "./password-lets.ts";
@@ -68,6 +70,8 @@ function checkDeclarations(
 ): Record<"kept" | "dropped", readonly DeclarationSyntax[]> {
   const kept = new Map<string | DeclarationSyntax, DeclarationSyntax>();
   const dropped: DeclarationSyntax[] = [];
+  const rolesByIdentity = groupBy(declarations.filter(isRole), identify);
+  const headOf = memoizeText((identity) => combinedHead(rolesByIdentity.get(identity) ?? []));
   for (const declaration of declarations) {
     const { kind } = declaration;
     if (kind === "include" || kind === "node") continue;
@@ -79,7 +83,7 @@ function checkDeclarations(
     // A declaration without a name is its own key, so that it is never a duplicate.
     const key = identity ?? declaration;
     const first = kept.get(key);
-    if (first !== undefined) report(diagnoseDuplicate(declaration, first));
+    if (first !== undefined) report(diagnoseDuplicate(declaration, first, headOf(identity ?? "")));
 
     // Names are optional for agents. For other kinds, the parser has reported the missing name.
     const lacksRequiredName = identity === undefined && kind !== "agents";
@@ -101,13 +105,31 @@ function identify(declaration: DeclarationSyntax): string | undefined {
   return name === "" ? undefined : `${kind} ${name}`;
 }
 
-function diagnoseDuplicate(duplicate: DeclarationSyntax, first: DeclarationSyntax): Diagnostic {
-  const words = describeDuplicate(duplicate.kind, declaredName(duplicate)?.text ?? "");
+const maxQuotedTerms = 9;
+
+/** `framework marathon on m1, m2` for one declaration on m1 and one on m2. Undefined if they can't be one role. */
+function combinedHead(roles: readonly RoleSyntax[]): string | undefined {
+  const [first] = roles;
+  const products = new Set(roles.map((role) => (role.kind === "framework" ? role.target?.text : undefined)));
+  if (first === undefined || products.size > 1 || roles.some(({ selector }) => selector === undefined))
+    return undefined;
+  const terms = new Set(roles.flatMap(({ selector }) => selector?.terms.map(({ span }) => spanText(span)) ?? []));
+  // An `except` would apply to the terms of the other declarations too.
+  const isQuotable = terms.size <= maxQuotedTerms && roles.every(({ selector }) => selector?.except.length === 0);
+  return `${spanText(roleSpan(first))} on ${isQuotable ? [...terms].join(", ") : "NODE, NODE"}`;
+}
+
+function diagnoseDuplicate(
+  duplicate: DeclarationSyntax,
+  first: DeclarationSyntax,
+  head: string | undefined,
+): Diagnostic {
+  const words = describeDuplicate(duplicate.kind, declaredName(duplicate)?.text ?? "", head);
   const related = [{ span: nameSpan(first), message: "first declared here" }];
   return diagnose(duplicateName, nameSpan(duplicate), { label: "already declared", ...words }, { related });
 }
 
-function describeDuplicate(kind: DeclarationSyntax["kind"], name: string): Words {
+function describeDuplicate(kind: DeclarationSyntax["kind"], name: string, head: string | undefined): Words {
   switch (kind) {
     case "cluster":
       return { message: "a file can declare only one cluster", help: "put each cluster in its own file" };
@@ -119,8 +141,16 @@ function describeDuplicate(kind: DeclarationSyntax["kind"], name: string): Words
       const help = "list all its addresses after one `at`, or give them different names: `client PRODUCT as NAME at …`";
       return { message: `client \`${name}\` is declared twice`, help };
     }
+    case "framework": {
+      const separate = "give them different names: `framework KIND as NAME on …`";
+      const help =
+        head === undefined
+          ? separate
+          : `for failover, declare it once on all its nodes: \`${head}\`; for independent instances, ${separate}`;
+      return { message: `framework \`${name}\` is declared twice`, help };
+    }
     default: {
-      const help = kind === "framework" ? "give them different names: `framework KIND as NAME on …`" : undefined;
+      const help = head && `declare it once on all its nodes: \`${head}\`; or give the two different names`;
       return { message: `${kind} \`${name}\` is declared twice`, help };
     }
   }

@@ -135,3 +135,35 @@ describe("a glob for nodes whose pattern is malformed", () => {
     expect(messages("empty-selector", `${text}agents on a*`)).toEqual(["no node matches `a*`"]);
   });
 });
+
+test.each([
+  ["framework marathon on m1\nframework marathon on m2", "`framework marathon on m1, m2`"],
+  ["framework chronos as c on m1\nframework chronos as c on m2\nframework chronos as c on m3", "as c on m1, m2, m3`"],
+  ["framework marathon on m* except m2\nframework marathon on m2", "`framework marathon on NODE, NODE`"],
+  ["framework marathon as f on m1\nframework chronos as f on m2", /^give them different names/],
+  ["ensemble main on a1", "`ensemble main on m*, a1`"],
+])("the advice for a role that is declared twice: %j", (roles, advice) => {
+  expect(help("duplicate-name", cluster(roles))).toMatch(advice);
+});
+
+describe("pasted server lines", () => {
+  const ensemble = (...items: readonly string[]): string =>
+    `cluster c\nnode z[1..3] at 10.0.0.[1..3]\nensemble main on z* {\n${items.map((item) => `  ${item}\n`).join("")}}`;
+  const line = (id: number, host: string, ports = "2888:3888"): string => `server.${id} = "${host}:${ports}"`;
+  const ids = "ids = { z1: 11, z3: 13 }";
+  testFixes("option-managed", {
+    "become `ids`": [ensemble(line(11, "10.0.0.1"), "tickTime = 3s", line(13, "z3")), ensemble(ids, "tickTime = 3s")],
+    "are removed if the IDs are already the same": [ensemble(ids, line(11, "z1"), line(2, "z2")), ensemble(ids)],
+  });
+
+  test.each([
+    [[line(11, "z1"), line(14, "10.0.0.4")], "declare a `node`"],
+    [[line(11, "z1", "2889:3888")], "`peerPort`"],
+    [[line(11, "z1", "2888:3888:observer")], "`observers`"],
+    [[line(11, "z1", "2888:3888;2182")], "`clientPort`"],
+    [[ids, line(12, "z2")], "`z2: 12`"],
+  ])("have no fix that loses a part of %j", (items, advice) => {
+    expect(diagnosticsOf(ensemble(...items)).map(({ fix }) => fix)).toEqual([undefined]);
+    expect(help("option-managed", ensemble(...items))).toContain(advice);
+  });
+});
