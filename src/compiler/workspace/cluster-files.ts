@@ -86,14 +86,28 @@ export function readReference(disk: Disk, path: string, name: string, main: Foun
   return text === undefined ? undefined : withUnixLines(text);
 }
 
-/** Undefined if the file can be read, or doesn't exist. */
+/** Undefined if the file can be read, or doesn't exist. A file in a directory that denies access may exist. */
 export function whyUnreadable(disk: Disk, path: string): string | undefined {
+  const error = errorOfReading(disk, path);
+  if (error === undefined) return undefined;
+  return disk.kind(path) !== undefined || codeOf(error) === "EACCES" ? reasonOf(error) : undefined;
+}
+
+export function isOversized(disk: Disk, path: string): boolean {
+  return codeOf(errorOfReading(disk, path)) === "EFBIG";
+}
+
+function errorOfReading(disk: Disk, path: string): unknown {
   try {
-    if (disk.kind(path) !== undefined) disk.text(path);
+    disk.text(path);
     return undefined;
   } catch (error) {
-    return reasonOf(error);
+    return error;
   }
+}
+
+function codeOf(error: unknown): string {
+  return error instanceof Error && "code" in error ? String(error.code) : "";
 }
 
 const settingsName = "mesosc.json";
@@ -147,8 +161,7 @@ export function foldersAbove(disk: Disk, path: string): readonly string[] {
 
 /** Why a file can't be read, for messages. */
 export function reasonOf(error: unknown): string {
-  const code = error instanceof Error && "code" in error ? String(error.code) : "";
-  return reasons.get(code) ?? (error instanceof Error ? error.message : String(error));
+  return reasons.get(codeOf(error)) ?? (error instanceof Error ? error.message : String(error));
 }
 
 const reasons = new Map([

@@ -23,6 +23,7 @@ import {
   readReference,
   readMain,
   resolveReference,
+  isOversized,
   whyUnreadable,
 } from "./cluster-files.ts";
 import { noSettings, type Settings } from "../settings/settings.ts";
@@ -154,6 +155,7 @@ function createHost(request: AnalysisRequest, main: FoundFile): CompilerHost {
     resolvePath: (path, from) => resolveReference(path, from.name, main),
     filesBelow: (directory, from) => filesBelow(disk, resolveReference(directory, from.name, main)),
     whyUnreadable: (path, from) => whyUnreadable(disk, resolveReference(path, from.name, main)),
+    isOversized: (path, from) => isOversized(disk, resolveReference(path, from.name, main)),
     definitions: definitionValues(request.definitions),
     versions: request.versions,
     pem: withholdsSecrets ? undefined : disk.pem,

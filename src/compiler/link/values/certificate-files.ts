@@ -199,8 +199,10 @@ function listMissingSecrets(context: Context): readonly MissingSecret[] {
   const [first] = context.missing.values();
   if (first === undefined) return [];
   const diagnostic = diagnoseMissingFiles(first, context);
-  const paths = [...context.missing.values()].map(({ path }) => path).sort();
-  return paths.map((path) => ({ name: `file:${path}`, diagnostic }));
+  const files = [...context.missing.values()].sort((left, right) => (left.path < right.path ? -1 : 1));
+  const reasonOf = (file: MissingFile): string | undefined =>
+    context.host.withholdsSecrets === true ? undefined : explainUnusable(file, context);
+  return files.map((file) => ({ name: `file:${file.path}`, diagnostic, reason: reasonOf(file) }));
 }
 
 /** If the first file exists but is unusable, the diagnostic is about that file. Otherwise, it lists all missing files. */

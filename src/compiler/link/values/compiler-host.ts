@@ -29,6 +29,7 @@ export interface CompilerHost {
   readonly filesBelow?: (directory: string, from: Source) => readonly string[];
   /** Why a file that exists can't be read: `it is larger than 64 MB`. */
   readonly whyUnreadable?: (path: string, from: Source) => string | undefined;
+  readonly isOversized?: (path: string, from: Source) => boolean;
   /** `-D name=value`, parsed: these override `let`s. */
   readonly definitions: ReadonlyMap<string, ValueSyntax>;
   /** `--as mesos=1.11.0`: versions that override the cluster file, by product name. */

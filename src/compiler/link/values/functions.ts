@@ -1,6 +1,8 @@
 // The built-in functions `secret(…)`, `file(…)` and `json(…)`. They read their contents through the `CompilerHost`.
+import { maxFileSize } from "../../../support/limits.ts";
 import { hasPrivateKey } from "../../../support/pem-text.ts";
 import { Secret } from "../../../support/secret.ts";
+import { outOfRange } from "../../catalog/codes.ts";
 import type { Datum } from "../../catalog/datum.ts";
 import { rejectValue } from "../../catalog/types/text.ts";
 import type { Report } from "../../catalog/value-type.ts";
@@ -15,12 +17,15 @@ import type { CompilerHost } from "./compiler-host.ts";
 import type { JsonFiles } from "./json-file.ts";
 import { withName } from "./passwords.ts";
 import { checkBlanks, checkContents } from "./pasted-text.ts";
+import { valueSizeRange } from "./size-limit.ts";
 
 /** A missing secret is treated as an unknown value. It is an error only for commands that need the value. */
 export interface MissingSecret {
   /** `env:NAME` or `file:PATH`. */
   readonly name: string;
   readonly diagnostic: Diagnostic;
+  /** Why the file can't be read, if it exists. */
+  readonly reason?: string | undefined;
 }
 
 /** A call of `secret(…)`, or a call of `file(…)` that reads a private key. */
@@ -143,8 +148,21 @@ function readSecret(
   const text = host.secret(kind, name, argument.span.source)?.replace(/\r?\n$/, "");
   if (text === undefined || text === "") {
     const reason = kind === "file" ? host.whyUnreadable?.(name, argument.span.source) : undefined;
+    // Unlike a missing secret, it is wrong for every user.
+    if (
+      reason !== undefined &&
+      host.withholdsSecrets !== true &&
+      host.isOversized?.(name, argument.span.source) === true
+    )
+      return report(
+        diagnose(outOfRange, span, {
+          key: written,
+          found: `larger than ${maxFileSize / 1e6} MB`,
+          range: valueSizeRange(),
+        }),
+      );
     const diagnostic = diagnose(secretMissing, span, missingSecret(kind, name, text, reason));
-    missingSecrets.set(`${spanKey(span)} ${written}`, { name: written, diagnostic });
+    missingSecrets.set(`${spanKey(span)} ${written}`, { name: written, diagnostic, reason });
     return { kind: "secret", text: Secret.missing(written), span };
   }
   if (!isText(text)) return report(diagnose(secretMissing, span, missingSecret(kind, name, text)));
@@ -163,6 +181,6 @@ function missingSecret(kind: "env" | "file", name: string, text: string | undefi
   const message = `cannot read a secret from file \`${name}\``;
   if (reason !== undefined) return { message: `${message}: ${reason}`, label: "cannot be read" };
   return text === undefined || isText(text)
-    ? { message, label: "missing, empty or unreadable", help: text === undefined ? recovery : undefined }
+    ? { message, label: text === undefined ? "missing" : "empty", help: text === undefined ? recovery : undefined }
     : { message: message + notText.why, label: "cannot be read", help: notText.help };
 }

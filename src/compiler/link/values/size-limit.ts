@@ -6,6 +6,10 @@ import { maxValueSize } from "../../../support/limits.ts";
 import { revealOutline } from "../../../support/secret.ts";
 import { diagnose } from "../../diagnostics/code.ts";
 
+export function valueSizeRange(): string {
+  return `at most ${maxValueSize.toLocaleString("en-US")} characters`;
+}
+
 /** The returned function passes a datum through, or reports that it is too large. */
 export function createSizeLimiter(report: Report): (datum: Datum) => Datum | undefined {
   const sizes = new WeakMap<Datum, number>();
@@ -22,11 +26,7 @@ export function createSizeLimiter(report: Report): (datum: Datum) => Datum | und
 
   return (datum) => {
     if (sizeOf(datum) <= maxValueSize) return datum;
-    const data = {
-      key: "value",
-      found: "too large",
-      range: `at most ${maxValueSize.toLocaleString("en-US")} characters`,
-    };
+    const data = { key: "value", found: "too large", range: valueSizeRange() };
     return report(diagnose(outOfRange, datum.span, data));
   };
 }

@@ -72,8 +72,9 @@ export function describeNotCompared(all: readonly Omit<NotCompared, "node">[]): 
   const secrets = [...new Set(all.flatMap(({ missing }) => missing))];
   const withoutSecret = all.filter(({ missing }) => missing.length > 0);
   const withoutKey = all.filter(({ missing }) => missing.length === 0);
+  const state = secrets.some((name) => name.startsWith("file:")) ? "missing or unreadable" : "missing";
   return [
-    ...sentence(`${formatList(secrets)} ${secrets.length === 1 ? "is" : "are"} missing`, withoutSecret),
+    ...sentence(`${formatList(secrets)} ${secrets.length === 1 ? "is" : "are"} ${state}`, withoutSecret),
     ...sentence("the digest key is missing or different", withoutKey),
   ];
 }

@@ -149,7 +149,8 @@ async function printResults(cli: CliContext, results: CheckResults, format: stri
   // With `--fix -`, standard output has the fixed source.
   const stream = isFixingStandardInput(call) ? stderr : cli.stdout;
   const print = await formats.get(format)?.();
-  const missingSecrets = [...new Set(analyses.flatMap((each) => each.missingSecrets.map(({ name }) => name)))];
+  const unchecked = analyses.flatMap((each) => each.missingSecrets);
+  const missingSecrets = [...new Set(unchecked.map(({ name }) => name))];
   const shown = formatsWithRepositoryPaths.includes(format)
     ? withRepositoryPaths(diagnostics, format, cli)
     : diagnostics;
@@ -158,8 +159,15 @@ async function printResults(cli: CliContext, results: CheckResults, format: stri
 
   const summary = summarize(results, report);
   if (summary !== "") stderr.write(`${summary}\n`);
-  if (missingSecrets.length > 0)
-    stderr.write(`missing secrets were not checked: ${escapeControls(formatList(missingSecrets))}\n`);
+  const absent = new Set(unchecked.flatMap(({ name, reason }) => (reason === undefined ? name : [])));
+  const unreadable = new Set(
+    unchecked.flatMap(({ name, reason }) => (reason === undefined ? [] : `${name} (${reason})`)),
+  );
+  for (const [state, names] of [
+    ["missing", absent],
+    ["unreadable", unreadable],
+  ] as const)
+    if (names.size > 0) stderr.write(`${state} secrets were not checked: ${escapeControls(formatList([...names]))}\n`);
   if (daemonFiles?.hints && stderr.terminal === "terminal") stderr.write(`\n${daemonFiles.hints}`);
 }
 

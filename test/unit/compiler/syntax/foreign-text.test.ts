@@ -79,11 +79,21 @@ test.each([
   expect(Object.values(contentsOf(join(folder, "out/m1"))).join()).toContain(`user_a="${password}"`);
 });
 
-test.each(['file("big")', 'secret("file:big")'])("%s names the size limit", async (value) => {
+test("a secret that can't be read isn't called missing", async () => {
+  const folder = temporaryFolder({ "c.mesos": ensemble('users { a = secret("file:pw") }'), "pw/inner": "" });
+  const { messages } = await mesosc(["check", "c.mesos"], { folder });
+  expect(messages).toContain("unreadable secrets were not checked: file:pw (it is a directory)\n");
+  expect(messages).not.toContain("missing");
+});
+
+test.each([
+  ['file("big")', "`big`: it is larger than 64 MB"],
+  ['secret("file:big")', /error\[out-of-range\]: `file:big` .*larger than 64 MB/],
+])("%s names the size limit", async (value, message) => {
   const folder = temporaryFolder({ "c.mesos": `${ensemble("")}masters on m* { whitelist = ${value} }`, big: "" });
   truncateSync(join(folder, "big"), 65e6);
-  const { results, messages } = await mesosc(["compile", "c.mesos", "-o", "out"], { folder });
-  expect(results + messages).toContain("`big`: it is larger than 64 MB");
+  const { results, messages } = await mesosc(["check", "c.mesos"], { folder });
+  expect(results + messages).toMatch(message);
 });
 
 test.each([
