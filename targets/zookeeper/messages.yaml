@@ -1799,6 +1799,15 @@ messages:
       Check that `quorum.auth.kerberos.servicePrincipal` matches the principal in each server's keytab, and that the
       clocks agree
 
+  - text: "Server failed to authenticate quorum learner, addr: …, closing connection"
+    since: 3.4.10
+    absentIn: [3.5.0, 3.5.1, 3.5.2, 3.5.3]
+    clues: ["using SASL: null"]
+    needsClue: true
+    inconclusive: true
+    cause: a connection to the leader's peer port was closed before it sent any credentials
+    help: This is harmless. The connection tests of `mesosc preflight`, of a rollout or of a port scanner cause it
+
   - text: "Authentication failed against server addr: …"
     since: 3.4.10
     absentIn: [3.5.0, 3.5.1, 3.5.2, 3.5.3]
@@ -2438,6 +2447,15 @@ messages:
     help: >-
       Check that `quorum.auth.kerberos.servicePrincipal` matches the principal in each server's keytab, and that the
       clocks agree
+
+  - text: Failed to authenticate using SASL
+    since: 3.4.10
+    absentIn: [3.5.0, 3.5.1, 3.5.2, 3.5.3]
+    clues: ["using SASL: null", "using SASL\njava.io.EOFException"]
+    needsClue: true
+    inconclusive: true
+    cause: a connection to the leader's peer port was closed before it sent any credentials
+    help: This is harmless. The connection tests of `mesosc preflight`, of a rollout or of a port scanner cause it
 
   - text: "Exception handling connection, addr: …, closing server connection"
     since: 3.4.10

@@ -80,3 +80,18 @@ scenario("trouble that has stopped explains no later outage", { baseline: cluste
   assert.notMatch(output, /Open the port|, past .*remedy/);
   await shell(follower, "nft delete table inet cut");
 });
+
+scenario(
+  "the connection tests of preflight aren't mistaken for an incorrect password",
+  {
+    baseline: clusterFile({ settings: 'peer_users { quorum = secret("file:quorum") }' }),
+    prepare: ({ checkout }) => checkout.write("quorum", "abcdefghijklmnopqrstuvwx"),
+  },
+  async ({ checkout, lab, servers }) => {
+    for (let count = 0; count < 2; count++) await checkout.run('mesosc preflight --ssh-config "$SSH_CONFIG"');
+    await shell(await leaderOf(lab, servers), "journalctl -u zookeeper | grep 'Failed to authenticate using SASL'");
+    const status = oneLine(await checkout.run('mesosc status --ssh --ssh-config "$SSH_CONFIG"'));
+    assert.include(status, "tolerates 1 failure");
+    assert.notMatch(status, /password|SASL/);
+  },
+);

@@ -63,6 +63,12 @@ const reset = "WARN  NIOServerCnxn: Close of session 0x#\njava.net.SocketExcepti
 const following = "WARN  Learner: Exception when following the leader";
 const unreachable = "WARN  QuorumCnxManager: Cannot open channel to 3 at election address z3/10.0.0.3:3888";
 const timedOut = `${unreachable}\njava.net.SocketTimeoutException: Connect timed out`;
+const saslFailure = "ERROR SaslQuorumAuthServer: Failed to authenticate using SASL";
+const emptyConnections = [
+  `${saslFailure}\njava.io.EOFException`,
+  "ERROR LearnerHandler: Server failed to authenticate quorum learner, addr: /10.0.0.2:57#, closing connection\njavax.security.sasl.SaslException: Failed to authenticate using SASL: null",
+  "ERROR Leader: Exception while connecting to quorum learner\njavax.security.sasl.SaslException: Authentication failure: Failed to authenticate using SASL: null",
+].flatMap((entry) => repeated(20, entry));
 const election = [
   `${following}\njava.io.EOFException`,
   "WARN  QuorumPeer: PeerState set to LOOKING",
@@ -102,6 +108,17 @@ test.each<[string, readonly string[], string]>([
     "unknown",
   ],
   ["a client that keeps failing its handshake", repeated(30, handshake), "without TLS"],
+  [
+    "a peer's incorrect password among the connection tests of preflight",
+    [
+      ...repeated(
+        3,
+        `${saslFailure}\njavax.security.sasl.SaslException: DIGEST-MD5: digest response format violation. Mismatched response.`,
+      ),
+      ...emptyConnections,
+    ],
+    "incorrect",
+  ],
   ["a blocked election port", repeated(3, timedOut), "firewall"],
   ["an uncaught error", ['Exception in thread "A" java.lang.OutOfMemoryError: Java heap space'], "heap size"],
   ["no group for any NullPointerException", repeated(3, "ERROR A: Failed\njava.lang.NullPointerException"), "unknown"],
@@ -128,6 +145,7 @@ test.each<[string, readonly string[], Options?]>([
   ["clients that come and go", repeated(200, reset)],
   ["an election", election],
   ["the probes of status", repeated(5, handshake)],
+  ["the connection tests of preflight", emptyConnections],
   ["a stray warning", repeated(2, unknown)],
   ["old errors", [...repeated(9, fsync, 400), `${at(0)},000 [main] INFO  A: now`]],
   ["the errors of an earlier process", repeated(9, fsync, 100), { uptimeSeconds: 90 }],
