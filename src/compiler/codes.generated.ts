@@ -59,6 +59,7 @@ export const knownCodes = indexCodes<KnownCode>([
   { code: "file-overrides", layer: "status", severity: "warning" },
   { code: "leader-missing", layer: "status", severity: "error" },
   { code: "master-unreachable", layer: "status", severity: "error" },
+  { code: "service-at-risk", layer: "status", severity: "error" },
   { code: "service-differs", layer: "status", severity: "warning" },
   { code: "service-disabled", layer: "status", severity: "error" },
   { code: "service-down", layer: "status", severity: "error" },

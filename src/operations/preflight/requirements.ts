@@ -70,16 +70,7 @@ export function requirementsOf(
   node: Node,
   { deployed, policy }: PreflightContext = {},
 ): readonly Requirement[] {
-  const deployedNode = deployed && nodesByAddress(deployed).get(node.address?.text ?? node.name);
-  const installed = servicesOn(cluster, node);
-  const generated = generatedFiles(installed);
-  const services = installed.map((each) => ({
-    ...each,
-    generated,
-    deployedCluster: deployed,
-    deployedNode,
-    deployed: findDeployed(each, deployedNode),
-  }));
+  const services = serviceContextsOf(cluster, node, deployed);
   if (services.length === 0) return [];
   const all = [
     ...services.flatMap((context) => {
@@ -91,11 +82,28 @@ export function requirementsOf(
       }));
     }),
     ...addressRequirements(cluster, node, services),
-    ...firewallRequirements(cluster, node, deployedNode === undefined),
+    ...firewallRequirements(cluster, node, services[0]?.deployedNode === undefined),
     ...systemRequirements(node, services),
     ...nodeToolRequirements(cluster, node),
   ].map((each) => withUnknown(withInstallation(each, cluster)));
   return policy === undefined ? all : withAllows(all, cluster, node, policy);
+}
+
+export function serviceContextsOf(
+  cluster: Cluster,
+  node: Node,
+  deployed: ClusterRecord | undefined,
+): readonly ServiceContext[] {
+  const deployedNode = deployed && nodesByAddress(deployed).get(node.address?.text ?? node.name);
+  const installed = servicesOn(cluster, node);
+  const generated = generatedFiles(installed);
+  return installed.map((each) => ({
+    ...each,
+    generated,
+    deployedCluster: deployed,
+    deployedNode,
+    deployed: findDeployed(each, deployedNode),
+  }));
 }
 
 /** A node can be renamed, but its address identifies the host. */
@@ -139,14 +147,17 @@ function withInstallation(requirement: Requirement, { install }: Cluster): Requi
   return { ...requirement, failures };
 }
 
-function withUnknown({ ifUnknown = "correct that, or check it manually", ...requirement }: Requirement): Requirement {
+export function withUnknown({
+  ifUnknown = "correct that, or check it manually",
+  ...requirement
+}: Requirement): Requirement {
   const message = `can't check that ${requirement.claim}: {detail}`;
   const unknown = softwareFailure(requirementUnknown, "warning", message, ifUnknown);
   return { ...requirement, failures: { ...requirement.failures, unknown } };
 }
 
 /** Requires that no foreign process holds a port of the service. */
-function portRequirements(context: ServiceContext): readonly ServiceRequirement[] {
+export function portRequirements(context: ServiceContext): readonly ServiceRequirement[] {
   const { member } = context;
   const owners = ownersOf(context);
   return portsOf(member).map(({ port, address, purpose, key, optional, span }, index) => {

@@ -21,7 +21,7 @@ const unreachable = /connect to host|Could not resolve hostname|timed out/;
 const noGreeting = /(?:kex|ssh)_exchange_identification|Exceeded MaxStartups|by UNKNOWN port 65535/;
 /** Lines that accompany a cause without stating it. */
 const incidental =
-  /^(?:.*UNKNOWN port 65535\s*$|Warning: Permanently added|Disconnected from|Killed by signal|stdio forwarding failed).*/gm;
+  /^(?:.*UNKNOWN port 65535(?: timed out)?\s*$|Warning: Permanently added|Disconnected from|Killed by signal|stdio forwarding failed).*/gm;
 
 /** The second message is that of sudo-rs. */
 export const sudoDenial = /sudoers|not allowed to|may not run sudo|afraid I can't do that/;

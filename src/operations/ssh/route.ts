@@ -37,6 +37,9 @@ const defaults = options(
 /** Settings for interactive logins, which would break a script. Older versions of `ssh` reject their names. */
 const forScripts = { RemoteCommand: "none", StdinNull: "no", ForkAfterAuthentication: "no" };
 
+/** The additional time for a connection through a proxy. A dead jump host then times out first, and is named as the cause. */
+const proxySeconds = 2;
+
 export async function routeTo(destination: string, settings: SshSettings, cli: CliContext): Promise<Route> {
   const words = [...settings.arguments, "-T", ...defaults, "--", destination];
   const query = (...first: readonly string[]) => effectiveOptions([...options(...first), ...words], settings, cli);
@@ -56,12 +59,21 @@ export async function routeTo(destination: string, settings: SshSettings, cli: C
   }
   const jump = effective.get("proxyjump");
   const mayPrompt = effective.get("batchmode") === "no";
-  const route = { arguments: words, jump, proxy: jump ?? effective.get("proxycommand"), mayPrompt };
+  const proxy = jump ?? effective.get("proxycommand");
+  // The operator's own `ConnectTimeout` applies instead. The limit includes the login to a proxy, so it would interrupt a prompt.
+  const { connectSeconds } = settings;
+  const isLimited = connectSeconds !== undefined && !mayPrompt && effective.get("connecttimeout") === undefined;
+  const limit = isLimited ? options(`ConnectTimeout=${connectSeconds + (proxy === undefined ? 0 : proxySeconds)}`) : [];
+  const route = { arguments: [...limit, ...words], jump, proxy, mayPrompt };
   if (jump === undefined || mayPrompt) return route;
   const canAnswer = cli.ask !== undefined || cli.environment["SSH_ASKPASS"] !== undefined;
   const through = (batchMode: BatchMode): Route => ({
     ...route,
-    arguments: [...options(proxyCommand(jump.split(","), settings, batchMode)), ...words],
+    arguments: [
+      ...options(proxyCommand(jump.split(","), settings, batchMode)),
+      ...(batchMode === "yes" ? limit : []),
+      ...words,
+    ],
     mayPrompt: batchMode === "no",
   });
   return { ...through("yes"), withPrompts: canAnswer ? through("no") : undefined };
@@ -96,10 +108,11 @@ async function effectiveOptions(
  */
 function proxyCommand(hops: readonly string[], settings: SshSettings, batchMode: BatchMode): string {
   const [, host = "", port] = /^(?:ssh:\/\/)?(.*?)(?::(\d+))?$/.exec(hops.at(-1) ?? "") ?? [];
+  const seconds = settings.connectSeconds ?? Math.ceil(settings.deadline / 2);
   const literal = [
     ...(settings.config === undefined ? [] : ["-F", settings.config]),
     // Only this log level reports why the jump host can't reach a host.
-    ...options(`BatchMode=${batchMode}`, "LogLevel=INFO", `ConnectTimeout=${Math.ceil(settings.deadline / 2)}`),
+    ...options(`BatchMode=${batchMode}`, "LogLevel=INFO", `ConnectTimeout=${seconds}`),
     ...(hops.length > 1 ? options(proxyCommand(hops.slice(0, -1), settings, batchMode)) : []),
     ...(port === undefined ? [] : ["-p", port]),
   ].map((word) => word.replaceAll("%", "%%"));

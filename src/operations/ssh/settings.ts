@@ -12,6 +12,8 @@ export interface SshSettings {
   readonly sudo: boolean;
   /** The time limit for each host, in seconds. */
   readonly deadline: number;
+  /** A shorter limit for the connection and the greeting of sshd. It excludes the authentication, which can be slow. */
+  readonly connectSeconds?: number;
   /** The maximum number of hosts that run a command at once. */
   readonly parallel: number;
 }

@@ -14,7 +14,7 @@
 import { setTimeout as pause } from "node:timers/promises";
 import type { CheckedCluster, Node } from "../../compiler/model/cluster.ts";
 import type { ClusterRecord } from "../../compiler/record/record.ts";
-import type { FileSyntax } from "../../compiler/syntax/syntax.ts";
+import type { Policy } from "../preflight/allows.ts";
 import { allowProblems, type AnnotatedStatus } from "./problems/allow-problems.ts";
 import { withCertificateProblems } from "./problems/certificate-problems.ts";
 import { withCounterProblems } from "./counters/counter-problems.ts";
@@ -29,13 +29,14 @@ import { probeHosts } from "./hosts/probe-hosts.ts";
 import { probeWrites, withWrites } from "./members/probe-writes.ts";
 import { testConnections, withConnections } from "./members/reachability.ts";
 import type { CollectedHosts } from "./hosts/read-hosts.ts";
+import { withRestartRisks, type RunPreflight } from "./hosts/restart-risks.ts";
 import type { TlsIdentity } from "./probe/service.ts";
 import type { ClusterStatus } from "./status.ts";
 
 export interface StatusRequest {
   readonly cluster: CheckedCluster;
-  /** The cluster file and its imports, whose comments can allow problems. */
-  readonly files: readonly FileSyntax[];
+  /** The cluster file and its imports, whose comments can allow problems, and the severities. */
+  readonly policy: Policy;
   /** The names of the nodes to check; undefined means all. */
   readonly nodes: ReadonlySet<string> | undefined;
   /** The timeout for each response. */
@@ -60,13 +61,14 @@ export interface HostAccess {
   relayTo(node: Node): Relay;
   /** `reached` names the nodes whose files were collected. */
   fetchReports(status: ClusterStatus, reached: ReadonlySet<string>): Promise<HostReports>;
+  readonly runPreflight: RunPreflight;
 }
 
 export async function checkStatus(request: StatusRequest, source: StatusSource): Promise<AnnotatedStatus> {
   // The digests follow the other counters, because a server is only read again if those show mismatches.
   const observed = await withDigestMismatches(await observe(request, source), request.milliseconds);
   // Comments can allow any problem, so they are applied last.
-  return allowProblems(withCounterProblems(withCertificateProblems(observed, request.now())), request.files);
+  return allowProblems(withCounterProblems(withCertificateProblems(observed, request.now())), request.policy.files);
 }
 
 async function observe(request: StatusRequest, source: StatusSource): Promise<ClusterStatus> {
@@ -85,9 +87,12 @@ async function observe(request: StatusRequest, source: StatusSource): Promise<Cl
   const relays = new Map(reached.map((node) => [node, source.relayTo(node)]));
   const unreached = { nodes: collected.unreached ?? new Set<string>(), hasJumpHost: source.hasJumpHost };
   const probed = await probeHosts(inspected, relays, milliseconds, unreached);
-  // 4. Explain the failures. This follows the probes, because a host reports more about an unhealthy service.
-  const explain = async (): Promise<ClusterStatus> =>
-    explainStatus(probed, await source.fetchReports(probed, new Set(collected.hosts.keys())), request.now());
+  // 4. Explain the failures, and test whether the other services could restart. Both depend on the health from the probes.
+  const explain = async (): Promise<ClusterStatus> => {
+    const reports = await source.fetchReports(probed, new Set(collected.hosts.keys()));
+    const explained = explainStatus(probed, reports, request.now());
+    return withRestartRisks(explained, collected, request.policy, source.runPreflight);
+  };
   // 5. Try a write. Sample the counters before and after step 4, which fills the pause between the samples.
   const sampled = withWritesAndCounters(probed, { milliseconds, relays, meanwhile: explain });
   // 6. Test the connections between the healthy masters, at the same time as steps 4 and 5.

@@ -326,6 +326,19 @@ You can still restart or stop this master. Another master can only be restarted 
   label: ({ why }) => `${why}; see \`mesosc explain master-unreachable\``,
 });
 
+export const serviceAtRisk = declare<{ readonly service: string; readonly node: string; readonly why: string }>({
+  code: "service-at-risk",
+  severity: "error",
+  title: "service that would fail at its next restart or election",
+  why: `The service is running, but its host no longer meets one of its requirements. For example, Java was removed, a keystore is unreadable, or root owns the data directory. The failure of another server causes an election, which this service may not survive, so it adds no fault tolerance.
+
+\`mesosc status --ssh\` runs the tests of \`mesosc preflight\` that a start depends on, and the checks of the start guard. They change nothing on the host. Correct the host before you restart or stop any member.`,
+  bad: "ensemble main on zk*",
+  good: "ensemble main on zk*  # mesosc: allow service-at-risk Java is being replaced on zk3",
+  message: ({ service, node, why }) => `${service} on ${node} would fail at its next restart or election: ${why}`,
+  label: ({ why }) => `it would fail at its next restart or election: ${why}`,
+});
+
 export const serviceDiffers = declare<DifferenceData>({
   code: "service-differs",
   severity: "warning",

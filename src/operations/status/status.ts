@@ -45,6 +45,10 @@ export interface ServiceStatus {
   readonly isCutOff?: boolean;
   /** With `--ssh`: the nodes of the healthy masters to which this master's connection couldn't be tested. */
   readonly untestedPeers?: readonly string[];
+  /** With `--ssh`: whether it is running, but would fail at its next restart or election. */
+  readonly isAtRisk?: boolean;
+  /** With `--ssh`: why that is unknown. */
+  readonly uncheckedRestart?: string | undefined;
   /** Only with `--ssh`. */
   readonly diagnosis?: Diagnosis;
   /** Undefined unless it is a server of an ensemble, and may be healthy. */

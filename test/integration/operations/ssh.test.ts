@@ -196,6 +196,16 @@ describe.skipIf(lacks(...bootedHosts, "openssh", "sudo"))("over SSH", () => {
     expect(exitCode).toBe(1);
   });
 
+  it.each([
+    ["host", "z2", "alias", /Connection timed out during banner exchange/],
+    ["jump host", "z1", silent, /jump host \S+ connect to host .* timed out/],
+  ])("`status` doesn't wait for the deadline of a silent %s", async (_, node, jump, reason) => {
+    writeFileSync(join(folder, "silent.mesos"), source.replace(refusing, silent));
+    const flags = ["--node", node, "--ssh-config", "ssh_config", "--ssh-option", `ProxyJump=${jump}`];
+    const { results } = await mesosc(["status", "silent.mesos", "--ssh", ...flags], { folder, environment });
+    expect(unwrapped(results)).toMatch(reason);
+  });
+
   /** Changes the host until the end of the test. */
   async function onHost(script: string, undo: string): Promise<void> {
     onTestFinished(async () => void (await lab.run("sh", "-c", undo)));

@@ -35,7 +35,7 @@ import {
   type ServiceStatus,
 } from "../status.ts";
 import { causalRank, printProblems } from "./print-problems.ts";
-import { printUnknownWrites, printUntestedConnections, printVerdict } from "./print-verdict.ts";
+import { printUncheckedRestarts, printUnknownWrites, printUntestedConnections, printVerdict } from "./print-verdict.ts";
 import { summarizeRole, summaryNotes, summarySentence } from "./summarize.ts";
 import { defaultWidth, wrapRow, wrapTable } from "../../../support/wrap.ts";
 
@@ -63,6 +63,7 @@ export function printStatus(status: ClusterStatus, palette: Palette, layout: Lay
     ...(status.unfinished ?? []).map(({ message }) => wrap(escapeControls(message))),
     printUnknownWrites(status, width),
     printUntestedConnections(status, width),
+    printUncheckedRestarts(status, width),
     printUnknownCounters(status, width),
     ...printThresholdViolations(status, "past", palette, width),
     ...diagnosisParagraphs(status.services, "past", palette, width),

@@ -1,7 +1,7 @@
 // Prints the verdict, which is the first line of the status.
 import type { Palette } from "../../../compiler/diagnostics/palette.ts";
 import { escapeControls } from "../../../compiler/diagnostics/escape-controls.ts";
-import { pluralize } from "../../../compiler/diagnostics/wording.ts";
+import { formatList, pluralize } from "../../../compiler/diagnostics/wording.ts";
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 import type { Role } from "../../../compiler/model/cluster.ts";
 import { listCounterClauses } from "../counters/print-counters.ts";
@@ -26,6 +26,7 @@ import {
   type RoleVerdict,
   type Verdict,
 } from "../problems/verdict.ts";
+import { groupBy } from "../../../support/group-by.ts";
 import { wrapRow } from "../../../support/wrap.ts";
 
 /** If the cluster has several roles, a line for each follows. */
@@ -60,6 +61,7 @@ export function headline(verdict: Verdict, status: ClusterStatus): string {
         hasStalledWrite(each) ||
         logsErrors(each) ||
         keepsCrashing(each) ||
+        each.isAtRisk === true ||
         only.diverged.includes(each),
     ) === true;
   const open = unsuppressedProblems(status);
@@ -142,6 +144,16 @@ export function printUntestedConnections({ services }: ClusterStatus, width: num
   return wrapRow("", escapeControls(text), width).join("\n");
 }
 
+/** `Not checked: whether zookeeper on z[1..3] can restart (this requires root).` Empty if all tests have run. */
+export function printUncheckedRestarts({ services }: ClusterStatus, width: number): string {
+  const lines = [...groupBy(services, ({ uncheckedRestart }) => uncheckedRestart)].flatMap(([reason, same]) => {
+    const byName = [...groupBy(same, ({ service }) => service.desired.name)];
+    const subjects = formatList(byName.map(([name, members]) => `${name} on ${namesOf(members)}`));
+    return wrapRow("", escapeControls(`Not checked: whether ${subjects} can restart (${reason}).`), width);
+  });
+  return lines.join("\n");
+}
+
 function stateClause(verdict: RoleVerdict): string {
   const { role, serving, fault, services, running } = verdict;
   if (fault !== undefined) return faultClause(verdict);
@@ -215,6 +227,7 @@ function memberClauses(verdict: RoleVerdict, status: ClusterStatus): readonly st
   const notReady = isCauseKnown ? [] : failed.filter((each) => !down.includes(each) && !standalone.includes(each));
   const unknown = status.source === "files" ? [] : services.filter((each) => isHealthy(each) === undefined);
   const cutOff = services.filter(({ isCutOff }) => isCutOff);
+  const atRisk = services.filter(({ isAtRisk }) => isAtRisk);
   const culprits = verdict.diverged.filter((each) => divergedServices(status).get(each));
   const unselected = role.members.length - verdict.services.length;
   // `unlisted` counts the running members that the cluster file lacks. ZooKeeper lists its servers, but the number of masters is
@@ -225,6 +238,7 @@ function memberClauses(verdict: RoleVerdict, status: ClusterStatus): readonly st
     ...clause(down, "is down", "are down"),
     ...clause(notReady, "isn't ready", "aren't ready"),
     ...clause(cutOff, "is cut off from other masters", "are cut off from other masters"),
+    ...clause(atRisk, "is at risk", "are at risk"),
     ...clause(culprits, "has diverged", "have diverged"),
     ...(culprits.length < verdict.diverged.length ? ["the servers have different data"] : []),
     ...clause(services.filter(keepsCrashing), "keeps crashing", "keep crashing"),

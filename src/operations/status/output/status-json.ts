@@ -109,6 +109,8 @@ interface ServiceJson {
   readonly uncheckedLog?: string;
   /** With `--ssh`: the nodes of the masters to which this master's connection couldn't be tested. Present only if there are any. */
   readonly untestedPeers?: readonly string[];
+  /** With `--ssh`: why it is unknown whether the running service can restart. Present only if that is unknown. */
+  readonly uncheckedRestart?: string;
   readonly problems: readonly ProblemJson[];
 }
 
@@ -183,7 +185,7 @@ function verdictJson(status: ClusterStatus): VerdictJson {
 }
 
 function serviceJson(status: ServiceStatus, { agents, problems, source }: ClusterStatus): ServiceJson {
-  const { service, probe, notKnown, certificates = [], untestedPeers = [] } = status;
+  const { service, probe, notKnown, certificates = [], untestedPeers = [], uncheckedRestart } = status;
   const { node, desired, member, endpoint } = service;
   const { connections, transaction } = probe.facts;
   const backups = knownBackups(status);
@@ -213,6 +215,7 @@ function serviceJson(status: ServiceStatus, { agents, problems, source }: Cluste
     ...(uncheckedDigests !== undefined && { uncheckedDigests }),
     ...(uncheckedLog !== undefined && { uncheckedLog }),
     ...(untestedPeers.length > 0 && { untestedPeers }),
+    ...(uncheckedRestart !== undefined && { uncheckedRestart }),
     registered: agents === undefined || member.role.kind !== "agents" ? null : agents.has(status),
     draining: agents?.get(status)?.isDraining ?? false,
     problems: problems.filter((problem) => problem.status === status).map(problemJson),

@@ -7,7 +7,7 @@ import type { FileSyntax } from "../../../compiler/syntax/syntax.ts";
 import { isKnownCertificate } from "../probe/presented-certificates.ts";
 import type { ClusterStatus, Problem } from "../status.ts";
 import { counterCodes } from "../counter-codes.ts";
-import { serviceDown, statusUnknown, writesStalled } from "../codes.ts";
+import { serviceAtRisk, serviceDown, statusUnknown, writesStalled } from "../codes.ts";
 
 /**
  * The codes with a cause that only one source can detect: `programs` are the probes of the running services, and `files` are the
@@ -39,8 +39,10 @@ function impossibleCodes({ source, services }: ClusterStatus): ReadonlySet<strin
   const unread = hasAllCertificates ? [] : ["certificate-differs", "certificate-expired", "certificate-expiring"];
   // The load varies, so a comment can be needed although nothing is found now.
   const transient = [...counterCodes, writesStalled].map(({ code }) => code);
+  const hasTestedRestarts = source === "both" && services.every((each) => each.uncheckedRestart === undefined);
+  const untested = hasTestedRestarts ? [] : [serviceAtRisk.code];
   // Whether a certificate can be read depends on where `status` runs, because a firewall may block its port.
-  return new Set([...ofOtherCommands, ...unseen, ...unread, ...transient, "certificate-unknown"]);
+  return new Set([...ofOtherCommands, ...unseen, ...unread, ...untested, ...transient, "certificate-unknown"]);
 }
 
 export interface AnnotatedStatus {

@@ -46,7 +46,7 @@ export interface RoleVerdict extends Availability {
 export interface Verdict extends Availability {
   /**
    * The first that applies. `down`: a role isn't serving. `unknown`: it is unknown whether an ensemble or the masters serve.
-   * `degraded`: a leader lacks a quorum, a service is unhealthy, overloaded, diverged or cut off, or writes through it time out. `warning`: there is
+   * `degraded`: a leader lacks a quorum, a service is unhealthy, overloaded, diverged, cut off or at risk, or writes through it time out. `warning`: there is
    * any other finding.
    */
   readonly level: "down" | "unknown" | "degraded" | "warning" | "ok";
@@ -97,7 +97,7 @@ function levelOf(roles: readonly RoleVerdict[], status: ClusterStatus): Verdict[
     (each) => readThresholdViolation(each) && !isNonFailing(each),
   );
   if (hasCounterError || roles.some(({ diverged }) => diverged.length > 0)) return "degraded";
-  if (services.some((each) => hasStalledWrite(each) || each.isCutOff)) return "degraded";
+  if (services.some((each) => hasStalledWrite(each) || each.isCutOff === true || each.isAtRisk)) return "degraded";
   const hasWarning =
     unsuppressedProblems(status).length > 0 ||
     unfinished.length > 0 ||
@@ -149,9 +149,11 @@ function roleVerdict(role: Role, services: readonly ServiceStatus[], status: Clu
       each.countTolerated(each.entries.filter((entry) => entry.isVoter && counts(entry))),
     );
   const diverged = [...divergedServices(status).keys()].filter(({ service }) => service.member.role === role);
-  const hasData = ({ member }: ServerEntry): boolean => !diverged.some(({ service }) => service.member === member);
-  const atLeast = Math.min(...countTolerated((voter) => isEntryHealthy(voter) === true && hasData(voter)));
-  const atMost = Math.max(...countTolerated((voter) => isEntryHealthy(voter) !== false && hasData(voter)));
+  // These members vote now, but can't be relied on after another one has failed.
+  const unreliable = [...diverged, ...services.filter(({ isAtRisk }) => isAtRisk)];
+  const isReliable = ({ member }: ServerEntry): boolean => !unreliable.some(({ service }) => service.member === member);
+  const atLeast = Math.min(...countTolerated((voter) => isEntryHealthy(voter) === true && isReliable(voter)));
+  const atMost = Math.max(...countTolerated((voter) => isEntryHealthy(voter) !== false && isReliable(voter)));
   const mayHaveQuorum = Math.max(...countTolerated((voter) => isEntryHealthy(voter) !== false)) >= 0;
   // `isLocated` is false if no member responds or is known to be deployed. If the hosts' files confirm that, the role may be
   // serving on other hosts. If only the ports were probed, an outage is far more likely.

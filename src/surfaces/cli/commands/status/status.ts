@@ -11,6 +11,7 @@ import { STATE_SUFFIX, MANIFEST } from "../../../../compiler/emit/output.ts";
 import type { AnnotatedStatus } from "../../../../operations/status/problems/allow-problems.ts";
 import { checkStatus, type StatusSource, type HostAccess } from "../../../../operations/status/check-status.ts";
 import { fetchReports } from "../../../../operations/ssh/host-reports.ts";
+import { preflightRunner } from "../../../../operations/ssh/restart-checks.ts";
 import { printHistory } from "../../../../operations/status/output/print-diagnoses.ts";
 import { printDetails } from "../../../../operations/status/output/print-details.ts";
 import { printNotCompared, printStatus } from "../../../../operations/status/output/print-status.ts";
@@ -99,7 +100,7 @@ async function run(cli: CliContext, { operands, flags: given }: Call): Promise<E
   const nodes = selectedNodes(repeated(flags, "node"), analysis);
   const call = { cli, flags, file, analysis, cluster, nodes };
   const source = hosts ?? chooseSourceWithoutSsh(call);
-  const request = { cluster, files: analysis.files, nodes, milliseconds, now: Date.now };
+  const request = { cluster, policy: analysis, nodes, milliseconds, now: Date.now };
   const check = (): Promise<AnnotatedStatus> => {
     // `report` raises the error of a corrupt state file, after it has printed the health of the cluster.
     const state = source.kind === "ports" ? tryTo(() => deployedState(cli, outputOf(call), cluster.name)) : undefined;
@@ -144,6 +145,9 @@ function rejectConflicts(flags: Flags): void {
   }
 }
 
+/** An outage is when the status is most urgent, so a dead host doesn't get the whole default deadline. */
+const connectSeconds = 6;
+
 /** Undefined without `--ssh`. Each connection is opened on first use. */
 function openHostAccess(
   cli: CliContext,
@@ -151,8 +155,9 @@ function openHostAccess(
   cluster: CheckedCluster,
   { targets }: Analysis,
 ): (HostAccess & { close(): Promise<void> }) | undefined {
-  const ssh = optionalSshSettings(flags, cli, cluster);
-  if (ssh === undefined) return undefined;
+  const settings = optionalSshSettings(flags, cli, cluster);
+  if (settings === undefined) return undefined;
+  const ssh = "deadline" in flags ? settings : { ...settings, connectSeconds };
   const sessions = openSessions(ssh, cli);
   const hasHistory = flags["history"] === true;
   return {
@@ -161,6 +166,7 @@ function openHostAccess(
     collect: (selected) => collectNodes(selected, { cluster, targets }, sessions, ssh, cli),
     relayTo: (node) => relayTo(node, sessions, ssh),
     fetchReports: (probed, reached) => fetchReports(probed, { reached, hasHistory, seconds: ssh.deadline }, sessions),
+    runPreflight: preflightRunner(sessions, ssh),
     close: () => sessions.close(),
   };
 }
