@@ -1,12 +1,13 @@
 // Trouble that only the logs show. `status --ssh` has to name its cause.
 import { assert } from "vitest";
 import { leaderOf } from "../e2e/boot/zookeeper.ts";
-import { untilServing } from "./harness/assertions.ts";
+import { assertSucceeded, untilServing } from "./harness/assertions.ts";
 import type { Result } from "./harness/checkout.ts";
 import { clusterFile, nodesByName } from "./harness/cluster-files.ts";
 import { shell, waitFor, within } from "./harness/hosts.ts";
 import { labVariable } from "./harness/reader.ts";
-import { scenario } from "./harness/scenario.ts";
+import { restore, restoreProgress, takeBackup, withBackups } from "./harness/restores.ts";
+import { scenario, type Setup } from "./harness/scenario.ts";
 
 const oneLine = (result: Result | undefined): string => result?.output.replaceAll(/\s+/g, " ") ?? "";
 
@@ -95,3 +96,28 @@ scenario(
     assert.notMatch(status, /password|SASL/);
   },
 );
+
+const restoring = {
+  baseline: false,
+  prepare: async ({ checkout, hosts: { z1, z2, z3 } }) =>
+    assertSucceeded(await checkout.rollOut(withBackups([z1, z2, z3]))),
+  mayLoseWrites: true,
+} satisfies Setup;
+
+scenario("a killed restore hides no errors once a later run has finished it", restoring, async (run) => {
+  const { checkout, lab, servers, hosts } = run;
+  const status = async () => oneLine(await checkout.run('mesosc status --ssh --ssh-config "$SSH_CONFIG"'));
+  const backup = await takeBackup(run, hosts.z1);
+  const job = restore(run, backup, withBackups(servers));
+  await within(300, () => servers.some((host) => /stopped|swap/.test(restoreProgress(host))));
+  job.kill();
+  assert.equal((await job).exit, "killed");
+  const interrupted = await status();
+  assert.match(interrupted, /The restore of .*`mesosc restore` shows how to continue/);
+  assert.notMatch(interrupted, /rollout|mesosc (apply|start)/);
+
+  assertSucceeded(await restore(run, backup, withBackups(servers)));
+  const send = `printf '\\0\\x20\\0\\0' >/dev/tcp/${hosts.z2.address}/2181`;
+  await lab.run("bash", "-c", `for each in 1 2 3; do sleep 1; ${send}; done`);
+  assert.match(await status(), /on z2, running, but logging errors: .*Len error/);
+});

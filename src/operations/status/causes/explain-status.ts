@@ -35,7 +35,7 @@ export function explainStatus(
   const foundations = servicesOf(cluster).flatMap(({ member: { role }, desired }) =>
     role.kind === "ensemble" || role.kind === "masters" ? desired.name : [],
   );
-  const announced = { disruptions: disruptionsIn(entries), foundations };
+  const announced = { disruptions: disruptionsIn(reports, entries), foundations };
   const unregistered = new Set(
     status.problems
       .filter(({ diagnostic }) => diagnostic.code.code === serviceUnregistered.code)

@@ -33,7 +33,9 @@ export function historyIn(reports: Reports, cluster: string): readonly HistoryEn
     };
     const ended = Number(fields["ended"]) || undefined;
     const services = fields["services"] === undefined ? undefined : text("services").split(" ");
-    runs.set(id, { run, command: text("command"), remaining: text("remaining"), ended, services });
+    // 0.11 and earlier record no command for a restore, but only a restore retains deployments.
+    const command = text("command") || (text("retains") && "restore");
+    runs.set(id, { run, command, remaining: text("remaining"), ended, services });
   }
   return [...runs.values()].toSorted((left, right) => left.run.time.localeCompare(right.run.time));
 }
@@ -52,10 +54,22 @@ export interface Disruption {
 /** Chronos can exit 30 s after ZooKeeper has restarted, and Marathon 75 s after the masters have stopped. */
 const aftermathSeconds = 90;
 
-/** A stop lasts until the next start of one of its services. A run without a recorded end lasts as long as its lock would. */
-export function disruptionsIn(history: readonly HistoryEntry[]): readonly Disruption[] {
+/** A run that is alive renews its lock on some host within this time, unless it waits for a command or a slow reboot. */
+const idleSeconds = 120;
+
+/**
+ * A stop lasts until the next start of one of its services. A run without a recorded end lasts until the next run begins, until its
+ * locks are no longer renewed, or until they would have expired.
+ */
+export function disruptionsIn(reports: Reports, history: readonly HistoryEntry[]): readonly Disruption[] {
   const startOf = ({ run }: HistoryEntry): number => Date.parse(run.time) / 1000;
-  const endOf = (entry: HistoryEntry): number => entry.ended ?? startOf(entry) + leaseSeconds;
+  const renewals = locksIn(reports).map(({ renewed }) => renewed);
+  const isBusy = [...reports.values()].some((report) => report.after("busy").length > 0);
+  const idleSince = isBusy || renewals.length === 0 ? Infinity : Math.max(...renewals) + idleSeconds;
+  const endOf = (entry: HistoryEntry): number => {
+    const next = history[history.indexOf(entry) + 1];
+    return entry.ended ?? Math.min(next === undefined ? idleSince : startOf(next), startOf(entry) + leaseSeconds);
+  };
   return history.map((entry, index) => {
     const { command, run, services } = entry;
     const period = { from: startOf(entry), ended: endOf(entry), services };
@@ -69,18 +83,29 @@ export function disruptionsIn(history: readonly HistoryEntry[]): readonly Disrup
   });
 }
 
+interface Lock {
+  readonly node: string;
+  readonly holder: string;
+  /** The seconds since its holder was last active on that host. */
+  readonly age: number;
+  /** The time of that activity, in seconds since 1970. */
+  readonly renewed: number;
+}
+
+function locksIn(reports: Reports): readonly Lock[] {
+  return [...reports].flatMap(([node, report]) =>
+    report.after("locked").map((line) => {
+      const [, holder = "", age] = line.split(" ");
+      return { node, holder: holder.replace(/\/.*/, ""), age: Number(age), renewed: report.now - (Number(age) || 0) };
+    }),
+  );
+}
+
 export function unfinishedIn(reports: Reports, history: readonly HistoryEntry[], now: number): readonly Unfinished[] {
-  const linesOf = (keyword: string): readonly { readonly node: string; readonly line: string }[] =>
-    [...reports].flatMap(([node, report]) => report.after(keyword).map((line) => ({ node, line })));
-  const commands = linesOf("busy").map(({ node, line }): Unfinished => ({
-    kind: "command",
-    message: `On ${node}, ${line}`,
-  }));
-  const locks = linesOf("locked").map(({ node, line }) => {
-    const [, holder = "", age] = line.split(" ");
-    return { node, holder: holder.replace(/\/.*/, ""), age: Number(age) };
-  });
-  const held = [...groupBy(locks, ({ holder }) => holder)].map(([holder, heldLocks]): Unfinished => {
+  const commands = [...reports].flatMap(([node, report]) =>
+    report.after("busy").map((line): Unfinished => ({ kind: "command", message: `On ${node}, ${line}` })),
+  );
+  const held = [...groupBy(locksIn(reports), ({ holder }) => holder)].map(([holder, heldLocks]): Unfinished => {
     const age = Math.min(...heldLocks.map((each) => each.age));
     const advice =
       age > leaseSeconds
@@ -109,6 +134,7 @@ function describeOpenRun({ run, command, remaining }: HistoryEntry, isLocked: bo
   const title = `The ${name} of ${formatTime(run.time)} by ${run.by} ${state}`;
   // The steps of a maintenance identify its command. Those of a rollout are mostly finished, and `--history` has them.
   if (run.isMaintenance) return `${title} (${run.steps}). The same command resumes it.`;
+  if (command === "restore") return `${title}. \`mesosc restore\` shows how to continue.`;
   if (remaining === "") return `${title}. \`mesosc apply\` shows what is left.`;
   return `${title}. Still to do: ${remaining}. To continue, run \`mesosc apply\`.`;
 }

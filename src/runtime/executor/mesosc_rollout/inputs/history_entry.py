@@ -51,7 +51,7 @@ class HistoryEntry(NamedTuple):
     confirmed: str = ""
     """Digests of the changes to clients that the operator has confirmed for this goal, separated by spaces."""
     command: str = ""
-    """`restart`, `stop` or `start` for a maintenance."""
+    """`restart`, `stop` or `start` for a maintenance, and `restore` for a restore."""
     joining: str = ""
     """`SERVICE@ADDRESS` for each voter that the run may have added, separated by spaces.
 

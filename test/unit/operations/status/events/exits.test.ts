@@ -34,7 +34,7 @@ function diagnose(
   if (typeof report === "string") return expect.unreachable();
   const probe = { ...emptyProbeResult, state };
   const status = { service, probe, record: service.desired, notKnown: [], changes: [], next: [] };
-  const disruptions = disruptionsIn(historyIn(new Map([["m1", report]]), "c"));
+  const disruptions = disruptionsIn(new Map(), historyIn(new Map([["m1", report]]), "c"));
   return diagnoseService(status, { peers: [], isUnregistered: false, observed: {} }, report, {
     disruptions,
     foundations: ["zookeeper", "mesos-master"],
@@ -104,7 +104,7 @@ test.each<[string, ...End]>([
 test("the errors between `mesosc stop` and the end of `mesosc start` belong to the stop", () => {
   const runs = [run(200, 190, "zookeeper", "stop"), run(100, 50, "zookeeper", "start")];
   const report = parseReport([...runs, `now ${now}`].join("\n"));
-  const [stop] = typeof report === "string" ? [] : disruptionsIn(historyIn(new Map([["m1", report]]), "c"));
+  const [stop] = typeof report === "string" ? [] : disruptionsIn(new Map(), historyIn(new Map([["m1", report]]), "c"));
   expect(stop).toMatchObject({ from: now - 200, ended: now - 50 });
 });
 

@@ -1,7 +1,7 @@
 // What `status --ssh` reports as unfinished, from the lines of the hosts' histories.
 import { expect, test } from "vitest";
 import { parseReport, type HostReport } from "../../../../../src/operations/status/events/host-report.ts";
-import { historyIn, unfinishedIn } from "../../../../../src/operations/status/events/runs.ts";
+import { disruptionsIn, historyIn, unfinishedIn } from "../../../../../src/operations/status/events/runs.ts";
 
 const start = Date.parse("2026-12-21T14:00Z") / 1000;
 
@@ -45,4 +45,27 @@ test("a paused rollout shows the steps that remain, and not those that it has ta
 
 test("a restart is abandoned after a week, but a rollout isn't", () => {
   expect(unfinishedAfter(["restart failed", "apply failed"], 7)).toEqual([expect.stringContaining("The rollout")]);
+});
+
+function reportsOf(...lines: readonly string[]): ReadonlyMap<string, HostReport> {
+  return new Map([["z1", parseReport([`now ${start + 500}`, ...lines].join("\n")) as HostReport]]);
+}
+
+const killed = (fields = {}): string => `history 1 c one started ${JSON.stringify({ time: start, ...fields })}`;
+const idleLock = "locked 0 ops@b/one 490";
+
+test.each([
+  ["a later run begins", [`history 1 c two finished {"time":${start + 40},"ended":${start + 50}}`], 40],
+  ["its lock has been idle for a while", [idleLock], 130],
+  ["its lock expires, if a command still runs", [idleLock, "busy a command is running"], 600],
+  ["its lock expires, if no lock was read", [], 600],
+])("a killed run explains errors until %s", (_, lines, seconds) => {
+  const reports = reportsOf(killed(), ...lines);
+  expect(disruptionsIn(reports, historyIn(reports, "c"))[0]?.ended).toBe(start + seconds);
+});
+
+test.each([{ command: "restore" }, { retains: "1 c zero finished {}" }])("%j marks a killed restore", (fields) => {
+  const reports = reportsOf(killed(fields));
+  const [unfinished] = unfinishedIn(reports, historyIn(reports, "c"), 1000 * start);
+  expect(unfinished?.message).toMatch(/^The restore of .* was interrupted\. `mesosc restore` shows how to continue\.$/);
 });
