@@ -71,6 +71,7 @@ async function openMasters(name: string) {
       expect(exit).not.toBe(0);
       expect(output.replaceAll(/\s+/g, " ")).toContain(`can't connect to ${cutOff.name}`);
     }
+    expect(restart.output).toContain(`2 of 3 healthy; ${cutOff.name} was cut off`);
     expect(await processes()).toEqual(before);
   };
 

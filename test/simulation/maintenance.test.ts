@@ -116,6 +116,7 @@ const cases: Readonly<Record<string, readonly Row[]>> = {
     deployed(mesos()),
     [{ maintain: "restart mesos-master z2", hosts: { z3: { blocks_masters: true } } }, 2, "z1 can't connect to z3"],
     [{ maintain: "restart mesos-master" }, 2, /can't connect to z3.*Restarted mesos-master on z3\./s],
+    [{ maintain: "restart mesos-master" }, 2, /mesos-master: 2 of 3 healthy; z3 was cut off/],
     [{ maintain: "stop mesos-master z3" }, 0, "Stopped", { consents: [] }],
     [{ maintain: "start mesos-master z3" }, 0, "Started"],
     [{ maintain: "stop mesos-master z2" }, 0, "z3 doesn't count toward the quorum", { consents: ["downtime"] }],

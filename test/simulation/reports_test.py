@@ -19,6 +19,17 @@ from mesosc_rollout.run.review import health_lines
 from mesosc_rollout.run.run import Scope
 
 
+def summary(*statuses: str, stopped_by: str = "") -> list[str]:
+    """The health line of an ensemble whose servers a, b and so on have these statuses."""
+    health = {(host, "zk"): ProbeResult(each, stopped_by=stopped_by) for host, each in zip("abc", statuses)}
+    hosts = tuple(host for host, _ in health)
+    group = SimpleNamespace(
+        service="zk", members=hosts, voters=hosts, existing_members=(), retained="", is_ensemble=True
+    )
+    plan = SimpleNamespace(groups=[group], masters=SimpleNamespace(service=""), host=str, title=lambda _: "zk")
+    return health_lines(SimpleNamespace(cluster=None, plan=plan, scope=Scope()), health)
+
+
 def order_of(probe_results: dict[str, ProbeResult]) -> DataOrder:
     return DataOrder("c 1", Group("main", voters=tuple(probe_results)), probe_results)
 
@@ -62,26 +73,14 @@ class ProbeResults(unittest.TestCase):
             self.assertEqual(clients.citations(run, "the rollout"), ["the rollout", "step 1", 'the step "restart"'])
 
     def test_hosts_that_are_out_of_service_share_a_clause(self) -> None:
-        group = SimpleNamespace(
-            service="zookeeper", members=("a", "b"), existing_members=(), retained="", is_ensemble=True
+        self.assertEqual(
+            summary("stopped", "stopped", stopped_by="by ann"), ["zk: 0 of 2 healthy; a and b are out of service"]
         )
-        run = SimpleNamespace(
-            cluster=None, plan=SimpleNamespace(groups=[group], host=str, title=lambda _: "zookeeper"), scope=Scope()
-        )
-        health = {(host, "zookeeper"): ProbeResult("stopped", stopped_by="by ann") for host in group.members}
-        self.assertEqual(health_lines(run, health), ["zookeeper: 0 of 2 healthy; a and b are out of service"])
+
+    def test_an_ensemble_with_two_leaders_has_no_healthy_members(self) -> None:
+        self.assertEqual(summary("leading", "stopped", "leading"), ["zk: several leaders (a and c); b is stopped"])
 
     def test_a_standalone_member_is_neither_healthy_nor_the_leader(self) -> None:
-        group = SimpleNamespace(
-            service="zk", members=("a", "b", "c"), existing_members=(), retained="", is_ensemble=True
-        )
-        run = SimpleNamespace(
-            cluster=None, plan=SimpleNamespace(groups=[group], host=str, title=lambda _: "zk"), scope=Scope()
-        )
-
-        def summary(*statuses: str) -> list[str]:
-            return health_lines(run, {(host, "zk"): ProbeResult(each) for host, each in zip(group.members, statuses)})
-
         self.assertEqual(
             summary("sole", "working", "leading"), ["zk: 2 of 3 healthy; a runs standalone; c is the leader"]
         )

@@ -7,8 +7,8 @@ import { adviceFor, formatZxid, nameSide, type CopyInventory } from "./copy-inve
 export interface CopiesJson {
   readonly cluster: string;
   readonly ensemble: string;
-  /** `unknown` if a server that doesn't answer may have a quorum. */
-  readonly health: "healthy" | "down" | "unknown";
+  /** `unknown` if a server that doesn't answer may have a quorum, and `split` if there are several leaders. */
+  readonly health: "healthy" | "split" | "down" | "unknown";
   /** Whether an earlier restore was interrupted. */
   readonly unfinished: boolean;
   /** The present and former servers. */

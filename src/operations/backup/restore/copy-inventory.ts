@@ -23,8 +23,8 @@ export type ListedCopy = RankedCopy<FoundCopy>;
 
 export interface CopyInventory {
   readonly hosts: readonly HostCopies[];
-  /** `unknown` if a server that doesn't answer may have a quorum. */
-  readonly health: "healthy" | "down" | "unknown";
+  /** `unknown` if a server that doesn't answer may have a quorum, and `split` if there are several leaders. */
+  readonly health: "healthy" | "split" | "down" | "unknown";
   /** Newest first. */
   readonly copies: readonly ListedCopy[];
   /** A restore that the same command continues. */
@@ -78,11 +78,17 @@ function healthOf(hosts: readonly HostCopies[], copies: readonly ListedCopy[]): 
       ? host.problems.length > 0
       : liveData.origin !== "foreign" && (!liveData.isUnmanaged || liveData.origin === "own");
   });
-  if (members.some(({ state }) => state === "serving")) return "healthy";
+  if (members.some(({ state }) => state === "serving")) return leadersIn(hosts).length > 1 ? "split" : "healthy";
   if (hosts.every(({ state }) => state === "unreachable")) return "unknown";
   const possible = members.filter(({ serverHost, state }) => serverHost.membership === "voter" && state !== "stopped");
   const mayServe = areQuorum(possible, votersIn(hosts)) && members.some(({ state }) => state === "unknown");
   return mayServe ? "unknown" : "down";
+}
+
+/** A former server may lead a different ensemble. */
+function leadersIn(hosts: readonly HostCopies[]): readonly string[] {
+  const present = hosts.filter(({ serverHost }) => serverHost.membership !== "removed");
+  return present.filter(({ leads }) => leads).map(({ serverHost }) => serverHost.host);
 }
 
 function areQuorum(some: readonly HostCopies[], voters: readonly HostCopies[]): boolean {
@@ -146,6 +152,13 @@ export function adviceFor(copyInventory: CopyInventory, service: string): readon
         "To finish it, run the same `mesosc restore ARCHIVE` command again.",
     ];
   }
+  if (health === "split")
+    return [
+      `No copy is recommended: ${formatList(leadersIn(hosts))} are leaders, and each can have writes that the others lack.`,
+      "If the leader has just changed, run this command again. Otherwise, back up each side before you resync or restore.",
+      "`mesosc status --ssh` shows whether their server lists differ.",
+      ...unreadWarnings(hosts),
+    ];
   const ahead = aheadOfServing(copyInventory);
   if (health === "healthy" && ahead.length > 0)
     return [
@@ -290,7 +303,7 @@ export function lossWarnings(copyInventory: CopyInventory, zxid: bigint): readon
       ? ["The copies disagree, so earlier writes that only another side has are lost too."]
       : []),
     ...newer.filter((copy, index) => index === 0 || newest.includes(copy)).map(describe),
-    ...(health === "down" ? [] : [health === "healthy" ? serving : serving.replace("is", "may be")]),
+    ...(health === "down" ? [] : [health === "unknown" ? serving.replace("is", "may be") : serving]),
     ...(health === "healthy" ? [] : unreadWarnings(hosts)),
   ];
 }

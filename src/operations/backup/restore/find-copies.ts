@@ -38,6 +38,8 @@ export interface HostCopies {
   readonly serverHost: ServerHost;
   /** A `waiting` server runs without a quorum. */
   readonly state: "serving" | "waiting" | "stopped" | "unknown" | "unreachable";
+  /** Whether it was elected. A standalone server wasn't. */
+  readonly leads?: boolean;
   /** Why the host, or one of its directories, can't be read. */
   readonly problems: readonly string[];
   readonly copies: readonly FoundCopy[];
@@ -104,6 +106,7 @@ export function parseCopies(serverHost: ServerHost, output: string): HostCopies 
   return {
     serverHost,
     state: parseServerState(server.get("state")),
+    leads: server.get("state") === "leading",
     problems: [...new Set(blocks.flatMap((block) => block.get("unreadable") ?? []))],
     copies: copies.map((copy) => (isUnmanaged && copy.kind !== "backup" ? { ...copy, isUnmanaged } : copy)),
     restore: parseLastRestore(blocks),
@@ -136,7 +139,7 @@ function isUnmanagedServer(serverHost: ServerHost, server: Block, copies: readon
 }
 
 function parseServerState(state: string | undefined): HostCopies["state"] {
-  if (state === "standalone") return "serving";
+  if (state === "standalone" || state === "leading") return "serving";
   return state === "serving" || state === "waiting" || state === "stopped" ? state : "unknown";
 }
 

@@ -6,7 +6,7 @@ import { formatAgo } from "../amounts.ts";
 import type { CopiesJson, CopyJson } from "./copies-json.ts";
 import { paragraphs } from "../../../support/wrap.ts";
 
-const healths = { healthy: "is healthy", down: "is down", unknown: "may be serving" };
+const healths = { healthy: "is healthy", split: "has several leaders", down: "is down", unknown: "may be serving" };
 const states = {
   serving: "serves clients",
   waiting: "runs without a quorum",

@@ -83,7 +83,8 @@ owner() {
 
 server_state() {
   case $(ask srvr) in
-    *"Mode: leader"* | *"Mode: follower"* | *"Mode: observer"*) echo serving ;;
+    *"Mode: leader"*) echo leading ;;
+    *"Mode: follower"* | *"Mode: observer"*) echo serving ;;
     *"Mode: standalone"*) echo standalone ;;
     *"not currently serving"* | *"Mode: read-only"*) echo waiting ;;
     *) if [ "$(connection "$address" "$port")" = refused ]; then echo stopped; else echo unknown; fi ;;

@@ -18,3 +18,10 @@ test.each([
     advice,
   );
 });
+
+test("an ensemble with two leaders isn't healthy", () => {
+  const hosts = ["z1", "z2", "z3"].map((host) => ({ ...server(host, "serving", 0x100000004n), leads: host !== "z2" }));
+  const inventory = buildCopyInventory(hosts);
+  expect(inventory).toMatchObject({ health: "split", recommended: undefined });
+  expect(adviceFor(inventory, "zookeeper")[0]).toContain("z1 and z3 are leaders");
+});

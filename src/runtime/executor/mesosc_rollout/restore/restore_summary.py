@@ -89,6 +89,9 @@ def _health(run: Run, restore: Restore) -> str:
         key.partition(" ")[0]: each for key, each in undo.health(run).all().items() if each.status != "new"
     }
     healthy = [host for host, each in probe_results.items() if each.is_serving]
+    leaders = [host for host, each in probe_results.items() if each.is_leader]
+    if leaders[1:]:
+        return f"Ensemble {restore.plan.ensemble} has several leaders ({listed(leaders)})."
     if healthy:
         others = [each.describe(host) for host, each in probe_results.items() if not each.is_serving]
         return "; ".join([f"Ensemble {restore.plan.ensemble} is healthy again on {listed(healthy)}", *others]) + "."

@@ -42,6 +42,18 @@ def cut_off(run: Run, service: str) -> list[str]:
     return reachability.cut_off(masters.voters, failures(run)) if service == masters.service else []
 
 
+def last_cut_off(run: Run, service: str) -> list[str]:
+    """Like `cut_off`, by each host's latest test. Empty after a successful rollout of changes, which may have repaired the cause."""
+    masters = run.plan.masters
+    if service != masters.service or (not run.scope.maintenance and run.may_have_changed.get() and not run.has_failed):
+        return []
+    rollout = run.remaining_steps.get()
+    latest: dict[str, Results] = {}
+    for index in (None, *range(len(rollout.steps) if rollout else 0)):
+        latest.update(_results(run, index).all())
+    return reachability.cut_off(masters.voters, [failure for each in latest.values() for failure in each.failures])
+
+
 def initial_calls(run: Run) -> list[Call]:
     """Includes the hosts outside the play, whose facts are only gathered by the preceding calls."""
     masters = run.plan.masters
