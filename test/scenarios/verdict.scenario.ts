@@ -68,7 +68,10 @@ scenario("the verdict follows an outage, a standalone member and a clone", { bas
   await shell(z1, `sed -i '/^server\\./d' ${zooCfg}; systemctl restart zookeeper`);
   const srvr = `exec 3<>/dev/tcp/${z1.address}/2181; echo srvr >&3; grep -q standalone <&3`;
   await waitFor("a standalone server", async () => (await z1.run("bash", "-c", srvr)).status === 0);
-  await expectStatus(/^degraded: .* no more failures; z1 runs standalone\n[^]*--set resync=z1:zookeeper/);
+  // The verdict may add that a server logs errors: ZooKeeper logs a real timeout when the partition heals.
+  await expectStatus(
+    /^degraded: .* no more failures; z1 runs standalone(?:;[^;]*logs?\s+errors)?\n[^]*--set resync=z1:zookeeper/,
+  );
   const resynced = await outputOf("mesosc apply --yes --set resync=z1:zookeeper");
   expect.soft(resynced).toMatch(/2 of 3 healthy; z1 runs standalone[^]*3 of 3 healthy/);
   await shell(z1, "nft delete table inet cut");
