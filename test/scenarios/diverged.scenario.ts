@@ -1,16 +1,17 @@
 // A server with different data is reported and repaired, and healthy operations never look like that.
 import { expect, it } from "vitest";
 import type { Node } from "../e2e/boot/node.ts";
+import { leaderOf, modeOf } from "../e2e/boot/zookeeper.ts";
 import { lacks, rollouts } from "../helpers/needs.ts";
 import { scaledSeconds } from "../helpers/timeouts.ts";
-import { assertSucceeded, assertUntouched } from "./harness/assertions.ts";
+import { assertSucceeded, assertUntouched, untilServing } from "./harness/assertions.ts";
 import { mirror, serveTarballs } from "./harness/blank-hosts.ts";
 import { clusterFile, nodeRange } from "./harness/cluster-files.ts";
 import { diverge, elect, followAdvice, mesosc, open, serversOf } from "./harness/divergence.ts";
-import { settings, ssh, unsafeSettings, values } from "./harness/divergence.ts";
-import { defaultTimeout } from "./harness/driver.ts";
+import { settings, ssh, systemctl, unsafeSettings, values } from "./harness/divergence.ts";
+import { defaultTimeout, playbook } from "./harness/driver.ts";
 import type { Environment } from "./harness/environment.ts";
-import { pids } from "./harness/hosts.ts";
+import { pids, shell, waitFor } from "./harness/hosts.ts";
 import { report } from "./harness/report.ts";
 import { startWorkload, type Workload } from "./harness/workload.ts";
 
@@ -65,6 +66,54 @@ it.skipIf(lacks(...rollouts)).for(["follower", "leader"])("a diverged %s is repa
   expect(await followAdvice(environment)).toBe(role === "leader" ? 3 : 1);
   for (const server of servers) expect(await values(environment, server, "stale")).toBe(0);
   await assertLosesNothing(environment, workload, test.task.name);
+});
+
+it.skipIf(lacks(...rollouts))("a diverged leader is repaired beside a stopped voter", options, async (test) => {
+  const environment = await open(test);
+  const servers = serversOf(environment);
+  const status = async (): Promise<string> => (await mesosc(environment, `status --ssh ${ssh}`)).output;
+  assertSucceeded(await environment.checkout.rollOut(clusterFile({ settings: unsafeSettings }), defaultTimeout));
+  const culprit = await diverge(environment);
+  await elect(environment, culprit);
+  const stopped = servers.find((each) => each !== culprit) ?? culprit;
+  await systemctl("stop", stopped);
+
+  const unconfirmed = await status();
+  expect(unconfirmed).toContain(`Don't start ${stopped.name} yet`);
+  expect(unconfirmed).not.toContain("mesosc start");
+  assertSucceeded(await mesosc(environment, `stop ${culprit.name} --yes --allow downtime --confirm main ${ssh}`));
+
+  const [start, resync] = [`start zookeeper ${stopped.name}`, `apply --set resync=${culprit.name}:zookeeper`];
+  expect(await status()).toMatch(new RegExp(`^down: .*different data.*mesosc ${start}\`, and then \`mesosc ${resync}`));
+  const startAll = await mesosc(environment, `start --yes ${ssh}`);
+  expect(startAll.output).toContain("--confirm main");
+  expect(startAll.exit).toBe(1);
+
+  assertSucceeded(await mesosc(environment, `${start} --yes ${ssh}`));
+  const restarted = await status();
+  expect(restarted).toContain(`Don't start ${culprit.name}`);
+  expect([...restarted.matchAll(/resync=(\w+)/g)].map(([, name]) => name)).toEqual([culprit.name]);
+  await followAdvice(environment);
+  for (const server of servers) expect(await values(environment, server, "stale")).toBe(0);
+});
+
+it.skipIf(lacks(...rollouts))("no command calls an ensemble with two leaders healthy", options, async (test) => {
+  const environment = await open(test);
+  const { checkout, hosts, lab } = environment;
+  assertSucceeded(await checkout.rollOut(clusterFile({ settings }), defaultTimeout));
+  const alone = String.raw`-e '/^server\.[12]=/d' -e '/^standaloneEnabled=/d' -e '/^server\.3=/a standaloneEnabled=false'`;
+  await shell(hosts.z3, `sed -i ${alone} /etc/zookeeper/conf/zoo.cfg; systemctl restart zookeeper`);
+  await waitFor("the second leader", async () => (await modeOf(lab, hosts.z3)) === "leader");
+  await untilServing(environment, [hosts.z1, hosts.z2]);
+  await leaderOf(lab, [hosts.z1, hosts.z2]);
+
+  const commands = ["status", "status --ssh", "apply --yes", "restart --yes", "start --yes", "restore --dry-run"];
+  const scripts = commands.map((args) => `mesosc ${args} ${args === "status" ? "" : ssh}`);
+  for (const script of [...scripts, playbook.rollOut(defaultTimeout)]) {
+    const { output } = await checkout.run(script);
+    expect.soft(output, script).toMatch(/several leaders|reported leaders/);
+    expect.soft(output, script).not.toMatch(/\d healthy|is healthy/);
+  }
 });
 
 const withVersion = (version: string): string => `cluster c { os = debian12  firewall = none  install = true }

@@ -580,7 +580,8 @@ class Shell:
     def report_process(self, service: Service, state: str) -> None:
         pid = service.pid or self.predecessor_pid(service)
         self.report_fact(service, f"status {state}", f"pid {pid}" if pid else "")
-        self.report_fact(service, service.stopped_by and f"stopped {service.stopped_by}")
+        for line in f"stopped {service.stopped_by}".splitlines() if service.stopped_by else ():
+            self.report_fact(service, line)
         if service.process and not pid:
             self.report_fact(service, f"intruder port 2181 is held by PID {service.process.pid} (java)")
 

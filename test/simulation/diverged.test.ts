@@ -19,6 +19,7 @@ const refused = (text: string) => ({ status: 2, changed: [], output: saying(text
 const passes = { status: 0, consents: [] };
 const fails = (pattern: RegExp) => ({ status: 2, output: expect.stringMatching(pattern) as unknown, locked: [] });
 const asks = { consents: ["data-loss"] };
+const stopsLeader = [deployed, { maintain: "stop z3" }, { maintain: "stop z1", ...leader }];
 
 /** The events of table.py, and the result of the last one. */
 const cases: Readonly<Record<string, readonly [events: readonly object[], expected: object]>> = {
@@ -105,6 +106,18 @@ const cases: Readonly<Record<string, readonly [events: readonly object[], expect
   "`start` asks for consent otherwise": [
     [deployed, { maintain: "stop z3" }, { maintain: "start z3", ...leader }],
     asks,
+  ],
+  "stopping the leader gives no advice to start a server": [
+    [deployed, { maintain: "stop z3" }, { maintain: "stop z1", ...leader }],
+    { status: 0, output: expect.not.stringContaining("mesosc start") as unknown },
+  ],
+  "starting a leader that was stopped during a disagreement asks for consent": [
+    [...stopsLeader, { maintain: "start" }],
+    asks,
+  ],
+  "the other servers start without consent, and the leader is resynced": [
+    [...stopsLeader, { maintain: "start z3" }, resync("z1")],
+    { ...passes, output: saying("3 of 3 healthy") },
   ],
   "a leaving server that keeps voting is compared": [
     [deployed, { source: replaced, diverged: ["z3"] }],

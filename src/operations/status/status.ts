@@ -35,6 +35,8 @@ export interface ServiceStatus {
   readonly certificates?: readonly PresentedCertificate[];
   readonly tlsDifference?: TlsDifference | undefined;
   readonly stop?: Stop | undefined;
+  /** Set if the servers had different data at that stop: whether this one was the known culprit, or else its side. */
+  readonly divergedAs?: "culprit" | "leader" | "follower" | undefined;
   /** Why the files of its host weren't collected. */
   readonly collectionFailure?: string | undefined;
   /** Undefined if its target has no counters, or it is down. */
@@ -135,7 +137,7 @@ export interface RecordedRun {
 
 export interface HistoryEntry {
   readonly run: RecordedRun;
-  /** `restart`, `stop` or `start`. Empty for a rollout, and in the records of 0.6. */
+  /** `restore`, `restart`, `stop` or `start`. Empty for a rollout, and in the records of 0.6. */
   readonly command: string;
   /** In seconds since 1970. Undefined if the run hasn't ended, and in the records of 0.7 and earlier. */
   readonly ended: number | undefined;

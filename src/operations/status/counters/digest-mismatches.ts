@@ -24,10 +24,15 @@ export async function withDigestMismatches(status: ClusterStatus, milliseconds: 
     if (!services.some((each) => countedEarlier(each) > 0)) continue;
     const servers = await readServers(role, services, milliseconds);
     const divergence = findDivergence(servers);
+    // Old counters are cleared last: a resync requires a quorum of the others, so a stopped suspect has to return first.
+    if (divergence === undefined && services.some(({ divergedAs }) => divergedAs !== undefined)) continue;
     const found = services.flatMap((each) => describeServer(each, servers, divergence));
     // The comparison of zxids and znodes blames each server that differs from the leader, even if the leader is the culprit.
     const isExplained = ({ status: own, diagnostic }: Problem): boolean =>
-      diagnostic.code.code === dataDiverged.code && own?.service.member.role === role && divergence !== undefined;
+      diagnostic.code.code === dataDiverged.code &&
+      own?.service.member.role === role &&
+      own.divergedAs === undefined &&
+      divergence !== undefined;
     problems = [...problems.filter((each) => !isExplained(each)), ...found];
   }
   return { ...status, problems };

@@ -10,6 +10,7 @@ import type { Cluster } from "../../../compiler/model/cluster.ts";
 import {
   bundleDiffers,
   dataCorrupt,
+  dataDiverged,
   fileDiffers,
   fileOverrides,
   serviceDiffers,
@@ -152,13 +153,17 @@ function withHostFacts(
     certificates: collectedCertificates(status.service, status.probe, host?.chains),
     hasUnloadedFiles: host?.outdated.some(({ service }) => service === desired.name) === true,
     stop: marker === undefined ? undefined : { by, time, reason },
+    divergedAs: divergenceParts.find((part) => marker?.split("\n").includes(`diverged ${part}`)),
     drifted: host?.drifted.filter(({ service }) => service === desired.name).map(({ path }) => path),
   };
 }
 
+/** The executor's run/diverged.py records them. */
+const divergenceParts = ["culprit", "leader", "follower"] as const;
+
 function describeStop({ by, time, reason }: Stop): string {
   const when = time === null ? "" : ` on ${time.slice(0, 16).replace("T", " ")} UTC`;
-  return `stopped by ${by ?? "an unknown user"}${when}${reason === null ? "" : ` (${reason})`}, until \`mesosc start\``;
+  return `stopped by ${by ?? "an unknown user"}${when}${reason === null ? "" : ` (${reason})`}`;
 }
 
 /** The problem of a service whose host's files weren't collected, with its health if that is known from elsewhere. */
@@ -175,6 +180,12 @@ export function uncollected(status: ServiceStatus): Diagnostic {
   });
 }
 
+const recordedDivergences = {
+  culprit: { other: "the other servers", why: "their digests showed that before it was stopped", digests: "culprit" },
+  leader: { other: "a follower", why: "it was the leader when it was stopped", digests: "unconfirmed" },
+  follower: { other: "a leader", why: "it had counted digest mismatches when it was stopped", digests: "unconfirmed" },
+} as const;
+
 function* problemsOf(status: ServiceStatus, host: CollectedHost): Iterable<Diagnostic> {
   const { node, desired, member } = status.service;
   const names = { service: desired.name, node: node.name };
@@ -182,7 +193,11 @@ function* problemsOf(status: ServiceStatus, host: CollectedHost): Iterable<Diagn
     const why = "an unfinished restore has stopped it; run the same `mesosc restore` again";
     yield diagnose(serviceDown, member.span, { ...names, at: undefined, why });
   } else if (status.stop !== undefined) {
-    yield diagnose(serviceDown, member.span, { ...names, at: undefined, why: describeStop(status.stop) });
+    const { stop, divergedAs } = status;
+    const why = describeStop(stop) + (divergedAs === undefined ? ", until `mesosc start`" : "");
+    yield diagnose(serviceDown, member.span, { ...names, at: undefined, why });
+    if (divergedAs !== undefined)
+      yield diagnose(dataDiverged, node.span, { ...names, ...recordedDivergences[divergedAs] });
   } else if (status.probe.state === "down") {
     // The start guard is a generated script that keeps a service from starting if its data is missing.
     const refusal = host.refusals.get(desired.name);

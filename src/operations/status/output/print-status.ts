@@ -19,6 +19,7 @@ import { pluralize } from "../../../compiler/diagnostics/wording.ts";
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 import { alignColumns } from "../../../compiler/text/columns.ts";
 import { formatAge, formatAgo } from "../../backup/amounts.ts";
+import { divergenceAdvice } from "./divergence-advice.ts";
 import { diagnosisParagraphs, repairAdvice } from "./print-diagnoses.ts";
 import { lastBackup } from "../../backup/listing.ts";
 import { formatDay } from "../problems/certificate-problems.ts";
@@ -105,7 +106,9 @@ function explanations(status: ClusterStatus, palette: Palette, width: number): r
       escapeControls(`Crashes and unfinished runs on ${joinNames(same.map(([node]) => node))} are unknown: ${reason}.`),
     ),
   );
-  const advice = [...roles.values()].flatMap(repairAdvice).map(wrap);
+  const advice = [...roles]
+    .flatMap(([role, members]) => divergenceAdvice(role, status) ?? repairAdvice(members))
+    .map(wrap);
   if (status.isStale !== true)
     return [...diagnosisParagraphs(shown, "present", palette, width), ...advice, ...unreported];
   // Advice that follows from an outdated cluster file can revert a colleague's change.

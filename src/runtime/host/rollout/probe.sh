@@ -49,6 +49,7 @@ report_process() {
   process=$(daemon_process)
   report_fact status "$1"
   ! is_out_of_service || report_fact stopped "$(head -n 1 "$records/$service.stopped")"
+  ! grep -qs '^diverged ' "$records/$service.stopped" || report_fact diverged "$(sed -n 's/^diverged //p' "$records/$service.stopped")"
   [[ $process != "running "?* ]] || report_fact pid "${process#* }"
   [[ $process == running* ]] || with_deployed_variables report_intruder
 }

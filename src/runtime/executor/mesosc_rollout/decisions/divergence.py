@@ -66,6 +66,12 @@ class Divergence:
             return "the servers have different data"
         return f"{listed(self.culprits)} {'have' if self.culprits[1:] else 'has'} diverged"
 
+    def part_of(self, host: str) -> str:
+        """`culprit`, or without one the side of a server that may be wrong: `leader` or `follower`. Empty for other servers."""
+        if self.culprits:
+            return "culprit" if host in self.culprits else ""
+        return "leader" if host == self.leader else "follower" if host in self.counting else ""
+
     def problem(self, service: str) -> str:
         return f"The servers of {service} have different data: {listed(self.counting)} counted digest mismatches."
 

@@ -87,6 +87,8 @@ class ProbeResult:
     """
     stopped_by: str = ""
     """Who took the service out of service with `mesosc stop`, as `by USER on TIME (REASON)`; empty if nobody did."""
+    diverged_as: str = ""
+    """Its `Divergence.part_of` at the time of that stop."""
     port_holder: str = ""
     """A process that holds the service's port, but isn't part of the service."""
     connectivity_problem: str = ""
@@ -206,6 +208,7 @@ def parse_probe_result(service: str, lines: Sequence[str], time: float) -> Probe
         epoch=int(value("epoch")) if value("epoch").isdecimal() else None,
         undo=value("undo"),
         stopped_by=next(map(_describe_stop, words_after("stopped", own)), ""),
+        diverged_as=value("diverged"),
         port_holder=value("intruder"),
         connectivity_problem=value("blocker"),
         expired_peers=tuple(words_after("expired-peer", own)),

@@ -114,6 +114,7 @@ class _MaintenancePlanner:
         if not hosts:
             return
         self._require_deployed(group, hosts)
+        diverged.note_parts(self.run, group)
         if old := [host for host in hosts if self._is_from_older_version(host, group)]:
             raise RolloutError(
                 f"An older mesosc has deployed {listed(old)}, and its scripts would start {group.service} again. "
@@ -132,7 +133,9 @@ class _MaintenancePlanner:
             if group.weights:
                 rest = ": the weights of the other healthy voters are no quorum"
             reasons.append(f"{group.service} is unavailable without {listed(hosts)}{rest}")
-            if halted := [host for host in stopped.members(self.run, group) if host not in self.nodes]:
+            halted = [host for host in stopped.members(self.run, group) if host not in self.nodes]
+            # A stopped voter that starts can replace its data with that of a diverged leader.
+            if halted and not diverged.before_steps(self.run, group):
                 advice = f"Consider running {start_command(group.service, halted)} first."
                 self.warnings.append(" ".join([*stopped.describe(self.run, group.service, halted), advice]))
         if not self._can_serve(group):
@@ -161,7 +164,8 @@ class _MaintenancePlanner:
             step = replace(step, wait="later")
             self.warnings.append(f"{group.service} can't serve until more of the cluster has started.")
         details = stopped.describe(self.run, group.service, hosts)
-        self._add("start", f"{group.service}: start {listed(hosts)}", [step], (), details)
+        losses = diverged.consents_to_start(self.run, group, hosts)
+        self._add("start", f"{group.service}: start {listed(hosts)}", [step], (), details, losses)
 
     def _restart(self) -> None:
         is_for_hosts = bool(self.request["run"]) or self.request["reboots"]

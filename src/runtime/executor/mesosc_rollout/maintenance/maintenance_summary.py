@@ -11,7 +11,7 @@ from contextlib import suppress
 from ..base.advice import start_command
 from ..base.errors import RolloutError, UnreachableError
 from ..base.wording import listed
-from ..run import restart_progress, review
+from ..run import diverged, restart_progress, review
 from ..run.run import Run, RunTable
 from ..run.task import Task
 from ..stages.summary import Summary, elapsed_seconds, failure_lines
@@ -58,6 +58,8 @@ def describe(run: Run) -> Summary:
         outcome, advice = "was interrupted after", ["To resume, [[again]]."]
     else:
         stays_down = "Stopped services stay down, also after a reboot, until you run `mesosc start`."
+        if any(diverged.marker_lines(run, host, step.service) for step in run.rollout.steps for host in step.hosts):
+            stays_down = "The servers have different data. Before you start one, run `mesosc status --ssh`."
         outcome, advice = "has finished in", [stays_down] if command == "stop" else []
     title = f"The {command} {outcome} {elapsed_seconds(run)} s."
     done, todo = _progress_lines(run)

@@ -3,6 +3,9 @@ ends that way.
 
 If z2 has diverged, a rolling restart can make it the leader, so the operator has to confirm the loss of data with the ensemble's
 name. The resync of z2 needs no consent. decisions/divergence.py identifies the culprit.
+
+A stop erases the evidence: a server only reports its digest counter while it serves. `mesosc stop` therefore records the
+server's part in the disagreement in its marker, which lasts until the server is resynced, restored or started.
 """
 
 from __future__ import annotations
@@ -20,13 +23,43 @@ from .run import Run, RunTable
 
 _asked: RunTable[bool] = RunTable("divergence-consents")
 """Has an entry for each group whose steps require the consent. No step begins without that consent."""
+_parts: RunTable[str] = RunTable("divergence-parts")
+"""`Divergence.part_of` before the first step, by "HOST SERVICE"."""
+
+
+def before_steps(run: Run, group: Group) -> Divergence | None:
+    probe_results = {host: run.cluster.probe_result(host, group.service) for host in compared_hosts(run.cluster, group)}
+    return divergence_of(run.cluster, group, probe_results)
+
+
+def note_parts(run: Run, group: Group) -> None:
+    if divergence := before_steps(run, group):
+        for host in group.members:
+            _parts(run).put(divergence.part_of(host), f"{host} {group.service}")
+
+
+def marker_lines(run: Run, host: str, service: str) -> list[str]:
+    """The lines that `mesosc stop` adds to its marker: ["diverged leader"]. Requires `note_parts`."""
+    part = _parts(run).get(f"{host} {service}")
+    return [f"diverged {part}"] if part else []
+
+
+def consents_to_start(run: Run, group: Group, hosts: Sequence[str]) -> list[Consent]:
+    """The consent to start servers whose data may be wrong. A culprit is harmless if it joins an existing leader."""
+    probe_results = {host: run.cluster.probe_result(host, group.service) for host in group.members}
+    harmless = ("", "culprit") if any(each.is_leader for each in probe_results.values()) else ("",)
+    suspects = [host for host in hosts if probe_results[host].diverged_as not in harmless]
+    reason = (
+        f"{group.service} on {listed(suspects)} was stopped while the servers had different data, so a start can spread the wrong "
+        "data. `mesosc status --ssh` shows the steps of the repair."
+    )
+    return [Consent(kind="data-loss", reason=reason, name=group.role)] if suspects else []
 
 
 def consents(run: Run, steps: Sequence[Step], step: Step) -> list[Consent]:
     """The consent that one of the `steps` requires, if any."""
     group = run.plan.group(step.group)
-    probe_results = {host: run.cluster.probe_result(host, group.service) for host in compared_hosts(run.cluster, group)}
-    divergence = divergence_of(run.cluster, group, probe_results)
+    divergence = before_steps(run, group)
     if divergence is None or not divergence.is_spread_by(step, step.hosts):
         return []
     first = next(each for each in steps if each.group == step.group and each.hosts and each.kind.disrupts)

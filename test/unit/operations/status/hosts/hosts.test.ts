@@ -380,6 +380,14 @@ test("a server that an unfinished restore has stopped is reported with the remed
   ]);
 });
 
+test("a divergence that a stop has recorded is reported, without the advice to start the server", async () => {
+  const { write, run } = await deployed();
+  write("m1/var/lib/mesosc/zookeeper.stopped", "2026-03-04T05:06:07Z ops@build1\ndiverged leader\n");
+  const output = details(await run("status", "c.mesos", "--from", "nodes")).join(" ");
+  expect(output).toContain("different data than a follower: it was the leader when it was stopped");
+  expect(output).not.toContain("mesosc start");
+});
+
 test("a service that is out of service is reported with who stopped it, even if its marker is damaged", async () => {
   const { write, run } = await deployed();
   write("m1/var/lib/mesosc/zookeeper.stopped", "2026-03-04T05:06:07Z ops@build1 new disk\n");

@@ -1,6 +1,8 @@
 // The first line of `mesosc status`: whether each role and the cluster serve, and how many more failures they tolerate.
 import { expect, test } from "vitest";
 import { plain } from "../../../../../src/compiler/diagnostics/palette.ts";
+import { diagnose } from "../../../../../src/compiler/diagnostics/code.ts";
+import { dataDiverged } from "../../../../../src/operations/status/codes.ts";
 import { ownProblems, roleProblems } from "../../../../../src/operations/status/problems/find-problems.ts";
 import type { Relay } from "../../../../../src/operations/status/probe/host-connection.ts";
 import { statusMetrics } from "../../../../../src/operations/status/monitoring/status-metrics.ts";
@@ -286,4 +288,32 @@ test.each([
 test("a standalone member is neither healthy nor a leader", async () => {
   const text = await overSsh("accepted", ["standalone", "follower", "leader"]);
   expect(text).toMatch(/^degraded: .* no more failures; z1 runs standalone\n[^]*leader z3 /);
+});
+
+test.each([
+  ["Lfx", "z2", "unconfirmed", undefined, /Don't start z3 yet/],
+  ["Lfffx", "z1", "culprit", undefined, /Don't start z5 yet/],
+  ["Lfffx", "z2", "culprit", undefined, /After a repair on the hosts, run `mesosc start zookeeper`/],
+  ["xwx", "z1", "unconfirmed", "leader", /Don't start z1,.* run `mesosc start zookeeper z3`, and then .*resync=z1:/],
+  ["xLf", "z1", "culprit", "culprit", /Don't start z1,.* Run `mesosc apply --set resync=z1:zookeeper`/],
+  ["wxx", "z2", "unconfirmed", "follower", /Don't start z\[2\.\.3\] yet/],
+] as const)("the advice for %s if %s has different data (%s)", (states, node, digests, divergedAs, advice) => {
+  const diagnosis = { uptimeSeconds: null, crashes: 0, expectedExits: 0, ended: null, error: null, remedy: null };
+  const status = statusOf(ensemble(states.length), states, ({ service, probe }) => ({
+    drifted: [],
+    next: [],
+    ...(service.node.name === node && { divergedAs }),
+    ...(probe.state === "down" && {
+      diagnosis: { ...diagnosis, cause: "unknown", isPast: false, hasLostData: false, log: "" },
+    }),
+  }));
+  const own = status.services.find(({ service }) => service.node.name === node) ?? expect.unreachable();
+  const data = { service: "zookeeper", node, other: "others", why: "", digests };
+  const problems = [
+    ...status.problems,
+    { status: own, diagnostic: diagnose(dataDiverged, own.service.node.span, data) },
+  ];
+  const output = printStatus({ ...status, problems }, plain).replaceAll(/\s+/g, " ");
+  expect(output).toMatch(advice);
+  expect(output.match(/Don't start|After a repair/g)).toHaveLength(1);
 });
