@@ -1,5 +1,6 @@
 // Decides how severe a mistake is if only some versions of a daemon fail on it, and names those versions.
 import { compareVersions, inVersionRange, type Version } from "../../compiler/catalog/version.ts";
+import { endOfLifeOf } from "../../compiler/checks/versions/lifecycle.ts";
 import type { Severity } from "../../compiler/diagnostics/code.ts";
 import type { ImageFacts, Traits } from "../../compiler/targets/target.ts";
 import {
@@ -38,7 +39,11 @@ export function findFailingVersions(
   if (!likely.some(failsIn)) return undefined;
   // A pull of a tag such as `3.9` yields the newest version of its series.
   const failsIfPulled = daemon.container !== undefined && !isVersionAssumed(daemon) && likely.slice(-1).every(failsIn);
-  const ifPartial = failsIfPulled ? "moving-tag" : "assumed-version";
+  const maintained = possible.filter((version) => endOfLifeOf(daemon.target, version) === undefined);
+  // If the files rule out all maintained versions, the newest possible version takes their place.
+  const failsIfMaintained = (maintained.length > 0 ? maintained : possible.slice(-1)).every(failsIn);
+  const byMaintenance = failsIfMaintained ? "outdated-version" : "assumed-version";
+  const ifPartial = failsIfPulled ? "moving-tag" : byMaintenance;
   const severityCap = possible.every(failsIn) ? undefined : ifPartial;
   const failingVersions = releases.every(failsIn) ? title : `${title} ${describeRanges(possible, failsIn, releases)}`;
   return { severityCap, severity: decideSeverity("error", severityCap), failingVersions };

@@ -1,13 +1,14 @@
 // Decides the severity of a finding in existing files, from its consequence and its certainty.
 //
 //   error     the files show that a daemon won't start, form a quorum or keep its data
-//   warning   the files show a real risk, or the mistake is certain but the image is unknown
+//   warning   the files show a real risk, or the mistake is certain except for an unknown image or an outdated version
 //   notice    the finding rests on an assumption, or the setting does no harm
 //   nothing   the value isn't known to be what the check is about (certainty.ts)
 //
 // A check states the severity that applies if the files mean what they seem to. A `SeverityCap` then limits that severity. For
 // example, `server.1=z1:2888:3888;2181` stops ZooKeeper 3.4, so it is an error with `--as zookeeper=3.4.14`. In a lone zoo.cfg,
-// it has the cap `assumed-version`, and is a notice.
+// it has the cap `assumed-version`, and is a notice. A blank at the end of that line stops every maintained version, so it has the
+// cap `outdated-version`, and is a warning.
 import type { Diagnostic, Severity } from "../../compiler/diagnostics/code.ts";
 import type { UncertaintyCause } from "../hosts/containers/uncertainty.ts";
 
@@ -18,7 +19,9 @@ const maxSeverity = {
   "unknown-image": "warning",
   /** The image that a tag such as `latest` yields today fails, but a host may have pulled an older one. */
   "moving-tag": "warning",
-  /** Only some of the versions that the files leave possible have the problem. */
+  /** Every maintained version fails, but the files may be meant for one that has reached its end of life. */
+  "outdated-version": "warning",
+  /** Some of the versions that the files leave possible have the problem, but a maintained one doesn't. */
   "assumed-version": "information",
   /** The finding assumes that an unknown image reads a value as a known image does. */
   "assumed-image": "information",

@@ -16,14 +16,14 @@ export interface Configuration extends CheckedDaemon, Server {
   /** Whether the files show that no line sets the option. */
   readonly lacks: (option: string) => boolean;
   /**
-   * Applies `fails` to the versions that the server may have, and returns, for example, `{ severity: "information",
+   * Applies `fails` to the versions that the server may have, and returns, for example, `{ severity: "warning",
    * failingVersions: "ZooKeeper 3.5.0 or later" }`. The severity is "error" if all do. Undefined if no likely version fails.
    * Likely versions are those that the user states or that the files suggest, or else all that fit the options (`versionMatrix`).
    */
   readonly findFailure: (fails: (behavior: VersionBehavior) => boolean) => VersionFailure | undefined;
   /**
    * For a mistake that depends on the tag of a container's image. The result is `{ severity: "error", affected: "" }`, unless the
-   * tag has no version, and only some tags fail. It is then a notice, and `affected` is a clause that names them.
+   * tag has no version, and only some tags fail. Its severity is then capped, and `affected` is a clause that names them.
    */
   readonly findFailingTags: (fails: (image: ImageFacts) => boolean) => ReturnType<typeof findFailingTags>;
 }

@@ -17,6 +17,8 @@ export interface Comparison {
   readonly version: string | undefined;
   /** The results of the parsers that count: one, or those of all plausible versions. */
   readonly parsed: readonly string[];
+  /** Whether one of those parsers belongs to a maintained version, and accepts the files. */
+  readonly isAcceptedIfMaintained: boolean;
   readonly findings: Findings;
   /** False if the files use something that the stated version lacks, which deserves a warning. */
   readonly fitsVersion: boolean;
@@ -29,7 +31,14 @@ const commonNotices = new Set(
   [...knownCodes].flatMap(([code, { severity }]) => (severity === "information" ? [code] : [])),
 );
 
-export function findMiss({ sample: { kind }, parsed, findings, fitsVersion }: Comparison): Miss | undefined {
+export function findMiss(comparison: Comparison): Miss | undefined {
+  const {
+    sample: { kind },
+    parsed,
+    isAcceptedIfMaintained,
+    findings,
+    fitsVersion,
+  } = comparison;
   const severity = worstSeverity(findings);
   const rejections = parsed.filter((result) => result !== accepted).length;
   const isAlwaysRejected = rejections === parsed.length;
@@ -37,9 +46,10 @@ export function findMiss({ sample: { kind }, parsed, findings, fitsVersion }: Co
   if (rejections === 0)
     return severity === "warning" && kind.isHarmless === true && fitsVersion ? "false warning" : undefined;
   if (kind.dependsOnHost !== undefined) return undefined;
-  // If the rejection depends on an assumed version, its error or warning is lowered to a notice.
+  // If the rejection depends on an assumed version, a warning is enough. A notice is enough only if a maintained version starts.
   const dependsOnVersion = parsed.length > 1 && (!isAlwaysRejected || kind.acceptedBy !== undefined);
-  const isReported = severity === "warning" || findings.some(({ code }) => !commonNotices.has(code));
+  const isReported =
+    severity === "warning" || (isAcceptedIfMaintained && findings.some(({ code }) => !commonNotices.has(code)));
   return isReported && dependsOnVersion ? undefined : "silent rejection";
 }
 

@@ -2,6 +2,7 @@
 // and `TABLE=file.md` writes the comparison to a file.
 import { writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { endOfLifeOf } from "../../../../src/compiler/checks/versions/lifecycle.ts";
 import type { DiagnosticsJson } from "../../../../src/compiler/diagnostics/formats/json.ts";
 import { linkedBuiltinTargets } from "../../../../src/compiler/workspace/workspace.ts";
 import { mesosc } from "../../../helpers/cli.ts";
@@ -53,7 +54,11 @@ test.skipIf(homes.length < versions.length)("mesosc rejects the files that ZooKe
       const counts = (each: string): boolean => (version ? each === version : isPlausible(each, sample, target));
       const parsed = versions.flatMap((each, column) => (counts(each) ? (results[column]?.[index] ?? "") : []));
       const fitsVersion = version === undefined || isPlausible(version, sample, target);
-      row.push({ sample, version, parsed, fitsVersion, findings: await check(sample, folder, version) });
+      const isAcceptedIfMaintained = versions.some(
+        (each, column) => counts(each) && verdicts[column] === true && endOfLifeOf(target, each) === undefined,
+      );
+      const findings = await check(sample, folder, version);
+      row.push({ sample, version, parsed, isAcceptedIfMaintained, fitsVersion, findings });
     }
     rows.push(row);
   }

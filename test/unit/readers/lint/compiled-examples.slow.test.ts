@@ -64,12 +64,15 @@ const rank = (found: Found, name: string): number =>
 const levels = ["information", "warning", "error"];
 
 test.each(bad.filter(({ example }) => example === undefined))(
-  "$name is no more severe with an assumed version, and a notice if it names only some versions",
+  "$name is no more severe with an assumed version, and a notice only if a maintained version accepts it",
   async (entry) => {
     const [stated, assumed] = [(await check(entry, true)).found, (await check(entry, false)).found];
     expect.soft(rank(assumed, entry.name)).toBeLessThanOrEqual(rank(stated, entry.name));
     const partial = assumed.filter(({ message }) => message.includes("; this affects"));
-    expect(partial.filter(({ severity }) => severity !== "information")).toEqual([]);
+    expect(partial.filter(({ severity }) => severity === "error")).toEqual([]);
+    // The maintained versions of ZooKeeper start at 3.8.0.
+    for (const { message, severity } of partial.filter((each) => each.message.includes("affects ZooKeeper")))
+      expect(severity).toBe(/ 3\.(?:[4-7]\.\d+|8\.0) or later$/.test(message) ? "warning" : "information");
   },
 );
 

@@ -110,6 +110,9 @@ test.each(layouts)("a corrupted list is reported in %s", async (layout) => {
       const { diagnostics } = await checkFiles(writeServers(servers, layout));
       const found = diagnostics.filter(({ code }) => code === "server-list-mismatch");
       expect(found).not.toEqual([]);
+      // The services of one Compose file, and numbered hosts with a list each, certainly belong together.
+      if (layout === "Compose" || (layout.startsWith("numbered") && !/no list|wrong hosts/.test(kind)))
+        expect(found.map(({ severity }) => severity)).not.toContain("information");
       // The finding is a notice only if the grouping is an assumption.
       for (const each of found.filter(({ severity }) => severity === "information"))
         expect(JSON.stringify(each)).toContain("assumed to be part of the same cluster");

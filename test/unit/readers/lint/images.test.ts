@@ -98,10 +98,10 @@ describe("the variables that a tag reads", () => {
 describe("a tag without a version", () => {
   const files = (image: string): Files => trio(image, (id) => ({ ZOO_MY_ID: `${id}`, ZOO_SERVERS: lines }));
 
-  test("a digest gives a notice", async () => {
+  test("a digest gives a warning", async () => {
     const { diagnostics } = await checkFiles(files(`zookeeper@sha256:${"ab".repeat(32)}`));
     expect(diagnostics.filter(({ code }) => code === "option-required")).toMatchObject([
-      { severity: "information", message: expect.stringContaining("ZooKeeper 3.5.0 or later") },
+      { severity: "warning", message: expect.stringContaining("ZooKeeper 3.5.0 or later") },
     ]);
   });
 

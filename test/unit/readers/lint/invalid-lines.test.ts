@@ -45,11 +45,11 @@ test.each([
 });
 
 test.each([
-  ["z2:2888:3888 ", "ends with a blank, so ZooKeeper 3.5.0 or later", "3.6.4", "3.4.14"],
-  ["z2:2888:3888:participant ", "ends with a blank, so ZooKeeper 3.5.0 to 3.5.10", "3.5.10", "3.6.4"],
-  ["z2:2888:3888;", "ends with `;`, so ZooKeeper 3.4.14 or earlier", "3.4.14", "3.6.4"],
-])("the versions disagree about `%s`", async (value, words, rejecting, accepting) => {
-  expect(await findMessages(withSecond(value))).toEqual([`information: \`server.2\` ${words} doesn't start`]);
+  ["z2:2888:3888 ", "ends with a blank, so ZooKeeper 3.5.0 or later", "warning", "3.6.4", "3.4.14"],
+  ["z2:2888:3888:participant ", "ends with a blank, so ZooKeeper 3.5.0 to 3.5.10", "information", "3.5.10", "3.6.4"],
+  ["z2:2888:3888;", "ends with `;`, so ZooKeeper 3.4.14 or earlier", "information", "3.4.14", "3.6.4"],
+])("the versions disagree about `%s`", async (value, words, severity, rejecting, accepting) => {
+  expect(await findMessages(withSecond(value))).toEqual([`${severity}: \`server.2\` ${words} doesn't start`]);
   expect(await findMessages(withSecond(value), rejecting)).toEqual([expect.stringMatching(/^error: `server.2` ends/)]);
   expect(await findMessages(withSecond(value), accepting)).toEqual([]);
 });

@@ -54,7 +54,7 @@ test.each<[string | Uint8Array, string]>([
   ],
   [
     `${zooCfg()}group.1=1:2:3 \n`,
-    "information zoo.cfg:10 `group.1` ends with a blank, so ZooKeeper 3.5.0 or later does not start",
+    "warning zoo.cfg:10 `group.1` ends with a blank, so ZooKeeper 3.5.0 or later does not start",
   ],
   [
     `${zooCfg()}group.east=1:2:3\n`,
@@ -62,7 +62,7 @@ test.each<[string | Uint8Array, string]>([
   ],
   [
     `${zooCfg()}weight.1=1\n`,
-    "information zoo.cfg:10 `weight.1` is set without any group, so ZooKeeper 3.5.0 or later does not start",
+    "warning zoo.cfg:10 `weight.1` is set without any group, so ZooKeeper 3.5.0 or later does not start",
   ],
   [
     withDataDir("/srv/zk # données"),
@@ -107,10 +107,10 @@ test.each<[string | Uint8Array, readonly string[]]>([
   expect(await messagesOf({ "zoo.cfg": zooCfg(), myid })).toEqual(expected);
 });
 
-test("a stated version decides what a notice leaves open", async () => {
+test("a stated version decides what a warning leaves open", async () => {
   const files = { "zoo.cfg": basicSettings, myid: "1 \n" };
   const cause = "myid:1 `myid` has a blank after the number";
-  expect(await messagesOf(files)).toEqual([`information ${cause}, so ZooKeeper 3.5.0 or later does not start`]);
+  expect(await messagesOf(files)).toEqual([`warning ${cause}, so ZooKeeper 3.5.0 or later does not start`]);
   expect(await messagesOf(files, "--as", "zookeeper=3.4.14")).toEqual([]);
   expect(await messagesOf(files, "--as", "zookeeper=3.8.4")).toEqual([
     `error ${cause}, so ZooKeeper 3.8.4 does not start`,
@@ -132,7 +132,7 @@ test("the files that a container mounts are judged with the image's version", as
 
 test("a digest alone causes no error", async () => {
   expect(await messagesOf(mounted(`zookeeper@sha256:${"0".repeat(64)}`, basicSettings, "1 \n"))).toEqual([
-    expect.stringMatching(/^information data\/myid:1 /),
+    expect.stringMatching(/^warning data\/myid:1 /),
   ]);
 });
 

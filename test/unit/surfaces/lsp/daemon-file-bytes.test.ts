@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import type { CodeAction, Diagnostic, TextDocumentEdit, TextEdit } from "vscode-languageserver";
 import { applyEdits } from "../../../../src/compiler/diagnostics/fixes.ts";
 import { spanOf } from "../../../../src/surfaces/lsp/positions.ts";
-import { basicSettings, isMistake, zooCfg } from "../../../helpers/daemon-files.ts";
+import { basicSettings, zooCfg } from "../../../helpers/daemon-files.ts";
 import { startEditorInProcess, type Editor } from "./editor.ts";
 
 /** Like VS Code, the editor sends the text without its byte order mark. */
@@ -15,7 +15,7 @@ async function open(files: Readonly<Record<string, string | Uint8Array>>, text: 
 }
 
 async function problemsOf(editor: Editor, name = "zoo.cfg"): Promise<readonly Diagnostic[]> {
-  return (await editor.diagnostics(name)).filter(({ code }) => isMistake({ code: String(code) }));
+  return (await editor.diagnostics(name)).filter(({ severity }) => severity !== 3);
 }
 
 async function applyFirstFix(editor: Editor, text: string, name = "zoo.cfg"): Promise<string> {
