@@ -235,7 +235,13 @@ packagings:
   mesosphere:
     - unpublished: true
       files:
-        - { path: /etc/mesos/zk, setting: master, alsoRead: [zk_hosts], shared: true, readBy: "{user}" }
+        - path: /etc/mesos/zk
+          setting: master
+          alsoRead: [zk_hosts]
+          # The script in mesosphere/chronos-pkg skips the options that are already set since 2016-03-22.
+          alwaysPassed: { until: 2.4.0 }
+          shared: true
+          readBy: "{user}"
         - path: /etc/default/chronos
           template: defaults.hbs
           view: { jvm: jvm.arguments, environment: environment }

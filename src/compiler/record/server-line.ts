@@ -121,13 +121,14 @@ export function parseServerValue(text: string): ServerValue {
   const [first, others] = [parsePeer(firstText, report), otherTexts.map((each) => parsePeer(each, report))];
   const written = new Set([first, ...others].flatMap(({ role }) => role ?? []));
   if (written.size > 1) report("mixed-roles", peers);
+  const secure = afterPeers.length === 2 ? parseClientAddress(afterPeers[1] ?? "") : undefined;
   return {
     text,
     host: first.address.host,
     addresses: [first.address, ...others.map(({ address }) => address)],
     role: written.has("observer") ? "observer" : "participant",
     client: afterPeers.length === 0 ? undefined : parseClientPart(afterPeers.join(";"), report),
-    secureClient: afterPeers.length === 2 ? parseClientAddress(afterPeers[1] ?? "") : undefined,
+    secureClient: secure !== undefined && parsePort(secure.port) !== undefined ? secure : undefined,
     faults,
     corrected,
   };

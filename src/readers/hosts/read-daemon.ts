@@ -41,7 +41,7 @@ export function readDaemon(
   resolveRelativePaths(daemon);
   if (!isRunning) addImplied(daemon);
   const { id, traced: writtenId } = readId(daemon);
-  addClientPort(daemon, id);
+  addClientPorts(daemon, id);
   const { jvm, traced: writtenJvm } = readJava(daemon, command.jvm);
 
   // `findImportIssues` searches for `NAME=value` lines that no reader has consumed, so it gets the files in that syntax: shell
@@ -153,21 +153,24 @@ function addImplied(daemon: DaemonDraft): void {
   }
 }
 
-/** A server's own line can include the client port: `server.1=zk1:2888:3888;2181`. */
-function addClientPort(daemon: DaemonDraft, id: number | undefined): void {
+/** A server's own line can include the client ports: `server.1=zk1:2888:3888;2181`, and then `;2281` for TLS. */
+function addClientPorts(daemon: DaemonDraft, id: number | undefined): void {
   const { options } = daemon;
   const servers = listServers(options);
   const ownEntry = servers.findLast((server) => server.id === id);
   // If the server's own line isn't known, a port that all lines have is still certain.
   const lines = ownEntry === undefined ? servers : [ownEntry];
-  const clients = lines.map(({ client }) => client);
-  const common = (part: "host" | "port"): string | undefined =>
-    clients.every((client) => client?.[part] === clients[0]?.[part]) ? clients[0]?.[part] : undefined;
-  const [host, port, file] = [common("host") ?? "", common("port"), options.get(lines[0]?.key ?? "")?.file ?? ""];
-  if (port !== undefined && !options.has("clientPort")) addOption(daemon, "clientPort", port, file);
-  // ZooKeeper listens at the address in the line, even if `clientPort` is set.
-  if (host !== "" && !isWildcard(host) && !options.has("clientPortAddress"))
-    addOption(daemon, "clientPortAddress", host, file);
+  const file = options.get(lines[0]?.key ?? "")?.file ?? "";
+  for (const field of ["client", "secureClient"] as const) {
+    const clients = lines.map((line) => line[field]);
+    const common = (part: "host" | "port"): string | undefined =>
+      clients.every((client) => client?.[part] === clients[0]?.[part]) ? clients[0]?.[part] : undefined;
+    const [host, port] = [common("host") ?? "", common("port")];
+    if (port !== undefined && !options.has(`${field}Port`)) addOption(daemon, `${field}Port`, port, file);
+    // ZooKeeper listens at the address in the line, even if `clientPort` is set.
+    if (host !== "" && !isWildcard(host) && !options.has(`${field}PortAddress`))
+      addOption(daemon, `${field}PortAddress`, host, file);
+  }
 }
 
 /** ZooKeeper reads `myid` in its data directory. */

@@ -25,8 +25,12 @@ export function keepAcrossVersions(
   const keysInOldest = new Set(underOldest.map(keyOf));
   // If the oldest version rejects a value, its error hides the warnings at that place. Such an error confirms them too.
   const errorPlacesInOldest = new Set(underOldest.filter(isError).map(placeOf));
+  // If the newest version lacks an option and the oldest lacks another, no version accepts the file.
+  const isTooNewForOldest = underOldest.some(({ code }) => code.code === "option-too-new");
+  const isConfirmed = (each: SourceMappedFinding): boolean =>
+    errorPlacesInOldest.has(placeOf(each)) || (isTooNewForOldest && each.code.code === "option-removed");
   const holdsInOldest = (each: SourceMappedFinding): boolean =>
-    keysInOldest.has(keyOf(each)) || (each.severity === "warning" && errorPlacesInOldest.has(placeOf(each)));
+    keysInOldest.has(keyOf(each)) || (each.severity === "warning" && isConfirmed(each));
   const nonErrorsInBoth = underNewest.filter((each) => !isError(each) && holdsInOldest(each));
 
   // Old versions of Mesos reject so much that only ZooKeeper's are worth a notice.

@@ -32,22 +32,23 @@ export interface UserSetting {
 /** Undefined if the value is a default, or if no file spells it out. */
 export function locateOption(checkedDaemon: CheckedDaemon, option: string): Place | undefined {
   const place = toPlace(checkedDaemon, findOptionSetting(checkedDaemon.daemon, option));
-  return place ?? (option === "clientPort" ? locatePortInServerLine(checkedDaemon) : undefined);
+  return place ?? locatePortInServerLine(checkedDaemon, option);
 }
 
-/** Without `clientPort`, the server's own line has the port, as in `server.1=zk1:2888:3888;2181`. */
-function locatePortInServerLine(checkedDaemon: CheckedDaemon): Place | undefined {
+/** Without the option, the server's own line has the port, as in `server.1=zk1:2888:3888;2181;2281`. */
+export function locatePortInServerLine(checkedDaemon: CheckedDaemon, option: string): Place | undefined {
+  if (option !== "clientPort" && option !== "secureClientPort") return undefined;
   const { options, id } = checkedDaemon.daemon;
-  const { text: port, traced } = options.get("clientPort") ?? {};
+  const { text: port, traced } = options.get(option) ?? {};
   if (port === undefined || traced !== undefined) return undefined;
   const servers = listServers(options);
-  // If no line has the server's ID, as when `myid` is missing, the first line is used, provided that it ends with the port.
+  // If no line has the server's ID, as when `myid` is missing, the first line is used, provided that it has the port.
   const line = servers.findLast((server) => server.id === id) ?? servers[0];
-  if (line?.text.endsWith(port) !== true) return undefined;
-  const span = locateOptionPart(checkedDaemon, line.key, {
-    start: line.text.length - port.length,
-    end: line.text.length,
-  });
+  if (line === undefined) return undefined;
+  const isBeforeSecurePort = option === "clientPort" && line.secureClient !== undefined;
+  const end = isBeforeSecurePort ? line.text.lastIndexOf(";") : line.text.length;
+  if (!line.text.endsWith(port, end)) return undefined;
+  const span = locateOptionPart(checkedDaemon, line.key, { start: end - port.length, end });
   return span && { name: span, value: span };
 }
 

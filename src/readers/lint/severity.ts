@@ -94,9 +94,12 @@ const protection =
 /** For a finding of the compiler's checks. `option` is undefined if it is about something else, such as a JVM flag. */
 export function capForOption(
   code: string,
+  severity: Severity,
   option: string | undefined,
   isVersionKnown: boolean,
 ): SeverityCap | undefined {
+  // Only a version from before the removal starts with such an option.
+  if (code === "option-removed" && severity === "error" && !isVersionKnown) return "outdated-version";
   if (versionCodes.has(code) && !isVersionKnown) return "assumed-version";
   // A leftover such as `docker_stop_timeout` without the Docker containerizer changes nothing, unlike an ignored `acls`.
   return code === "setting-ineffective" && option !== undefined && !protection.test(option) ? "harmless" : undefined;

@@ -6,13 +6,22 @@ import { mask } from "../../support/secret.ts";
 import { ignoresVariable } from "../hosts/containers/container-images.ts";
 import { nameOf } from "../hosts/files/node-files.ts";
 import type { ImportedDaemon } from "../import/nodes/imported-node.ts";
-import { findOptionSetting, locateNames, locateOption, type CheckedDaemon, type UserSetting } from "./locate.ts";
+import {
+  findOptionSetting,
+  locateNames,
+  locateOption,
+  locatePortInServerLine,
+  type CheckedDaemon,
+  type UserSetting,
+} from "./locate.ts";
 import { isSystemProperty, optionNamed } from "./options.ts";
 import { usesJavaProperties } from "./values.ts";
 import { imageOf, variablesFor } from "./variables.ts";
 
 /** `value` is in the daemon's notation. The result is a noun, such as `` `tickTime=2000` ``. */
 export function spellSetting(checkedDaemon: CheckedDaemon, option: string, value: string): string {
+  // An option that differs from the port after `;` would stop the server.
+  if (locatePortInServerLine(checkedDaemon, option) !== undefined) return `\`${value}\` in the server lines`;
   const form = formOf(checkedDaemon, option, value);
   switch (form.kind) {
     case "file":
@@ -26,11 +35,23 @@ export function spellSetting(checkedDaemon: CheckedDaemon, option: string, value
 
 /** An instruction, such as ``set `tickTime=2000` `` or ``write 2 into `quorum` ``. */
 export function howToSet(checkedDaemon: CheckedDaemon, option: string, value: string): string {
+  const ownFile = findOwnFile(checkedDaemon.daemon, option);
+  if (ownFile !== undefined) return `write \`${value}\` into a new file, \`${ownFile}\``;
   const { kind, name } = formOf(checkedDaemon, option, value);
   if (kind !== "file")
     return `set ${spellSetting(checkedDaemon, option, value)}${remindOfKeptConfiguration(checkedDaemon)}`;
   const isNew = locateOption(checkedDaemon, option) === undefined;
   return `write ${/^\d+$/.test(value) ? value : `\`${value}\``} into ${isNew ? "a file named " : ""}\`${name}\``;
+}
+
+/** Chronos derives `zk_hosts` from /etc/mesos/zk. Mesos needs its URL in that file, so a new value needs a file of its own. */
+function findOwnFile({ layout, options, realPathOf }: ImportedDaemon, option: string): string | undefined {
+  const { file = "" } = options.get(option) ?? {};
+  const isDerived = layout.implied?.some(
+    (each) => each.option === option && each.as !== undefined && realPathOf?.(each.path) === file,
+  );
+  const directory = layout.files.find((each) => each.layout === "file-per-option");
+  return isDerived === true && directory !== undefined ? `${directory.path}/${option}` : undefined;
 }
 
 /** Continues an instruction to change a variable, which has no effect on a file that a volume has kept. */

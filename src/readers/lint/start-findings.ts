@@ -10,12 +10,14 @@ import { checkIgnoredVariables } from "./image/ignored-variables.ts";
 import { checkOverriddenHeap } from "./image/overridden-heap.ts";
 import { checkStartRules } from "./image/start-rules.ts";
 import { locateDaemon, locateImage, locateNames, type CheckedDaemon } from "./locate.ts";
+import { checkRepeatedFlags } from "./repeated-flags.ts";
 import { checkRequiredOptions } from "./required-options.ts";
 import { imageOf } from "./variables.ts";
 import { certaintyOfImage } from "./certainty.ts";
 
 export function* checkStartup(checkedDaemon: CheckedDaemon, versionMatrix: VersionMatrix): Iterable<Diagnostic> {
   yield* checkUnit(checkedDaemon);
+  yield* checkRepeatedFlags(checkedDaemon, versionMatrix);
   yield* unreadServices(checkedDaemon);
   yield* checkMovedImage(checkedDaemon);
   yield* checkRequiredOptions(checkedDaemon, versionMatrix);

@@ -48,6 +48,8 @@ export interface FileFacts extends VersionRange {
    * `setting`.
    */
   readonly alsoRead?: Distinct<OptionName>;
+  /** The versions whose start script passes `setting` and `alsoRead` from this file, even if another file sets them too. */
+  readonly alwaysPassed?: VersionRange;
   /**
    * `path` is a directory with one file per setting. `attributes` and `resources` are subdirectories with one file per
    * entry.

@@ -176,7 +176,7 @@ function findHostAddressMistake(address: ResolvedAddress, { client, project }: S
     return {
       at: sourceText,
       message: `${client.name} can't reach ${server.spec.name} at ${host.text}, because each container has its own network`,
-      label: `this is ${client.name} itself`,
+      label: "this is the client's own container",
       help: `write ${replacement ?? "an address of the host"}`,
       replacement,
     };

@@ -76,27 +76,50 @@ function* loopbackPeers(context: EnsembleContext): Iterable<Diagnostic> {
   }
 }
 
+/** Several unknown names share one finding, because they usually come from one copied list. */
 function* unknownPeers(context: EnsembleContext): Iterable<Diagnostic> {
-  const { servers, majorityLines } = context;
-  const unmatched = majorityLines.filter(
-    (line) => isValidLine(line) && !servers.some((server) => lineMatchesHost(line, server)),
-  );
-  if (unmatched.length === 0 || majorityLines.length - unmatched.length < 2) return;
+  const { servers, majorityLines, expectedIds } = context;
   const { network } = servers[0].host.compose ?? {};
   if (network === undefined || network.resolvesExternalNames) return;
   const unlisted = servers.filter((server) => !majorityLines.some((line) => lineMatchesHost(line, server)));
   const services = unlisted.flatMap((server) => server.host.containerName ?? []);
-  for (const line of unmatched) {
+  const unmatched = majorityLines.filter((line) => !servers.some((server) => lineMatchesHost(line, server)));
+  // If the servers publish their quorum ports, a list that has hardly any service can name the Docker hosts instead.
+  const isPublished = ({ ports: [quorum] }: ServerLine): boolean =>
+    servers.some(({ host }) => host.container?.spec?.ports?.some(({ published }) => published === quorum));
+  if (majorityLines.length - unmatched.length < 2 && unmatched.some(isPublished)) return;
+  const unknown = unmatched.flatMap((line) => {
     const server = listing(line, servers);
-    if (server === undefined || !isShortName(line.host) || isDeclared(line.host, network.names, services)) continue;
-    const meant = nearestNode(line.host, services) ?? (services.length === 1 ? services[0] : undefined);
-    yield finding(serverListMismatch, spanOfLine(server, line.key, context), {
-      message: `\`${line.key}\` has the host ${line.host}, which is not a service, an alias or an extra host in this file`,
+    if (server === undefined || !isValidLine(line) || !isShortName(line.host)) return [];
+    return isDeclared(line.host, network.names, services)
+      ? []
+      : { ...line, span: spanOfLine(server, line.key, context) };
+  });
+  const [first, ...others] = unknown;
+  if (first === undefined) return;
+  if (others.length === 0) {
+    const meant = nearestNode(first.host, services) ?? (services.length === 1 ? services[0] : undefined);
+    yield finding(serverListMismatch, first.span, {
+      message: `\`${first.key}\` has the host ${first.host}, which is not a service, an alias or an extra host in this file`,
       label: didYouMean(meant, "unknown host"),
-      help: meant === undefined ? `add a service named ${line.host}, or correct the name` : undefined,
+      help: meant === undefined ? `add a service named ${first.host}, or correct the name` : undefined,
       severity: "warning",
     });
+    return;
   }
+  const replacements = unknown.flatMap(({ id, host }) => {
+    const service = unlisted.find((server) => expectedIds.get(server) === id)?.host.containerName;
+    return service === undefined ? [] : `${host} with ${service}`;
+  });
+  yield finding(serverListMismatch, first.span, {
+    message: `the server list has the hosts ${formatList(unknown.map(({ host }) => host))}, which are not services, aliases or extra hosts in this file`,
+    label: "unknown host",
+    help:
+      replacements.length === unknown.length
+        ? `in every server's list, replace ${formatList(replacements)}`
+        : "add services with these names, or correct the names",
+    severity: "warning",
+  });
 }
 
 function isShortName(host: string): boolean {

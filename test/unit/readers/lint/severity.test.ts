@@ -37,6 +37,10 @@ const agent = (variables: Files): Files => ({
     a: { MESOS_MASTER: "m:5050", MESOS_WORK_DIR: "/data", ...variables },
   }),
 });
+const agentFiles = (options: Files): Files => ({
+  "etc/mesos/zk": "zk://z1:2181/mesos\n",
+  ...Object.fromEntries(Object.entries(options).map(([name, value]) => [`etc/mesos-slave/${name}`, value])),
+});
 const mesos = (network: string): Files =>
   compose(
     `m: { image: "mesosphere/mesos-master:1.7.1", ${network} environment: { MESOS_IP: 127.0.0.1, MESOS_WORK_DIR: /data } }`,
@@ -85,12 +89,16 @@ test.each<[string, string, readonly string[], Files]>([
   ],
   ["syntax that only old versions reject", "server-line-invalid", ["information"], { "zoo.cfg": withClientPort }],
   [
-    "an option that is too new for an assumed version",
-    "option-too-new",
-    ["information"],
-    {
-      agent_environment: "MESOS_MASTER=127.0.0.1:5050\nMESOS_WORK_DIR=/var/lib/mesos\nMESOS_MODULES_DIR=/etc/modules\n",
-    },
+    "a removed flag beside a newer one",
+    "option-removed",
+    ["warning"],
+    agentFiles({ checkpoint: "true", modules_dir: "/etc/modules" }),
+  ],
+  [
+    "a removed flag beside several newer ones",
+    "option-removed",
+    ["warning"],
+    agentFiles({ checkpoint: "true", modules_dir: "/etc/modules", runtime_dir: "/run/mesos" }),
   ],
   [
     "a file that a program completes",
@@ -191,4 +199,43 @@ test("a stated version turns a notice into an error", async () => {
 
 test("a single pod of an unknown image counts as checked", async () => {
   expect(await problemsIn({ "zk.yaml": statefulSet("zk", 1, "image: example/server:2.5") })).toEqual([]);
+});
+
+test.each<[string, Files]>([
+  ["a zoo.cfg", { "zoo.cfg": zooCfg(["z1", "z2"]) }],
+  ["a test", { "tests/zoo.cfg": zooCfg(["z1", "z2"]) }],
+  ["a template", { "zoo.cfg.j2": zooCfg(["{{ first }}", "{{ second }}"]) }],
+  ["a list with an observer", { "zoo.cfg": zooCfg(["z1", "z2", "z3:2888:3888:observer"]) }],
+  ["a Compose file", composeWithList(["z1", "z2"], ["z1", "z2"])],
+])("two voters are an error in %s", async (_, files) => {
+  expect(await problemsIn(files)).toContainEqual(expect.stringMatching(/^error ensemble-even/));
+});
+
+function composeWithList(services: readonly string[], hosts: readonly string[]): Files {
+  const list = hosts.map((host, index) => `server.${index + 1}=${host}:2888:3888;2181`).join(" ");
+  const entries = services.map((name, index) => [name, { ZOO_MY_ID: `${index + 1}`, ZOO_SERVERS: list }]);
+  return { "compose.yaml": composeFile(official, Object.fromEntries(entries)) };
+}
+
+test.each([
+  [["z1", "z2", "zoo3"], "`server.3` has the host zoo3,"],
+  [["z1", "zoo2", "zoo3"], "has the hosts zoo2 and zoo3,"],
+  [["zoo1", "zoo2", "zoo3"], "has the hosts zoo1, zoo2 and zoo3,"],
+])("the list %j of the services z1 to z3 gets one warning", async (hosts, words) => {
+  const { diagnostics } = await checkFiles(composeWithList(["z1", "z2", "z3"], hosts));
+  expect(diagnostics.filter(({ code }) => code === "server-list-mismatch")).toMatchObject([
+    { severity: "warning", message: expect.stringContaining(words) },
+  ]);
+});
+
+test("a list can name the Docker hosts if the servers publish their quorum ports", async () => {
+  const { "compose.yaml": text = "" } = composeWithList(["z1", "z2", "z3"], ["oak", "elm", "fir"]);
+  const problems = await problemsIn({ "compose.yaml": text.replaceAll("    image:", '    ports: ["2888:2888"]\n$&') });
+  expect(problems.join()).not.toContain("server-list-mismatch");
+});
+
+test("brokers that all connect to localhost share one finding", async () => {
+  const brokers = ["k1", "k2", "k3"].map((name) => kafka(name, "7.5.0", "localhost:2181"));
+  const problems = await problemsIn(compose(server, ...brokers));
+  expect(problems.filter((each) => each.includes("connection-string-wrong"))).toHaveLength(1);
 });

@@ -67,3 +67,16 @@ test.each([
   const settings = Object.entries(tls).map(([name, value]) => `${name}=${value}\n`);
   expect(await inZooCfg(zooCfg().replaceAll("3888", `3888;${ports}`) + settings.join(""))).toEqual(expected);
 });
+
+test.each([
+  ["2181;2281", "Netty", []],
+  ["2181;2181", "Netty", ["error port-clash"]],
+  ["2181;3888", "Netty", ["error port-clash"]],
+  ["2181;2281", "NIO", ["error option-required"]],
+])("the TLS port in server lines that end in `;%s`, with %s", async (ports, factory, expected) => {
+  const settings = `serverCnxnFactory=org.apache.zookeeper.server.${factory}ServerCnxnFactory
+ssl.keyStore.location=/etc/k.pem
+ssl.trustStore.location=/etc/t.pem
+`;
+  expect(await inZooCfg(zooCfg().replaceAll("3888", `3888;${ports}`) + settings)).toEqual(expected);
+});
