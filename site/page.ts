@@ -81,7 +81,7 @@ export function printPage(page: Page, sections: readonly Section[]): string {
 <button id="theme" type="button" aria-label="Switch between light and dark"><svg viewBox="0 0 24 24" aria-hidden="true"><circle cx="12" cy="12" r="9"/><path d="M12 3a9 9 0 0 1 0 18z"/></svg></button>
 </header>
 ${sides}
-<main id="main">
+<main id="main" tabindex="-1">
 ${page.html}
 </main>
 ${contents.length > 1 ? `<nav class="contents" aria-label="On this page"><h2>On this page</h2><ul>${contents.join("")}</ul></nav>` : ""}

@@ -50,20 +50,24 @@ const examples: Readonly<Record<string, State>> = {
   "Requirements between roles": file("docs/examples/contracts.mesos"),
 };
 
-/** The edits of the first example that the home page offers: the text to replace, and its replacement. */
+/**
+ * The edits of the first example that the home page offers: the text to replace, and its replacement. Both have enough
+ * context that neither matches after the user has corrected the mistake differently.
+ */
 const mistakes: Readonly<Record<string, readonly [string, string]>> = {
   "Even quorum": ["masters on m[1..3]", "masters on m[1..2]"],
-  "Duplicate ID": ["main on m[1..3]", "main on m[1..3] { ids = { m3: 2 } }"],
-  "Wrong URL": ["a[1..4] {", "a[1..4] {\n  master = zk://10.0.0.11:2181,10.0.0.12:2181,10.0.0.13:2181/meso"],
+  "Duplicate ID": ["main on m[1..3]\n", "main on m[1..3] { ids = { m3: 2 } }\n"],
+  "Wrong URL": [
+    "a[1..4] {\n  resources",
+    "a[1..4] {\n  master = zk://10.0.0.11:2181,10.0.0.12:2181,10.0.0.13:2181/meso\n  resources",
+  ],
 };
 
-/** Each button holds the whole text with its mistake, and the position of that mistake. */
-function mistakesBar(text: string): string {
-  const buttons = Object.entries(mistakes).map(([name, [correct, wrong]]) => {
-    const edited = escape(text.replace(correct, wrong));
-    const position = text.indexOf(correct) + wrong.length;
-    return `<button type="button" disabled aria-pressed="false" data-mistake="${edited}" data-position="${position}">${name}</button>`;
-  });
+function mistakesBar(): string {
+  const buttons = Object.entries(mistakes).map(
+    ([name, [correct, wrong]]) =>
+      `<button type="button" disabled aria-pressed="false" data-correct="${escape(correct)}" data-mistake="${escape(wrong)}">${name}</button>`,
+  );
   return `<div class="bar"><b>Edit this Mesos cluster, or try a mistake:</b>${buttons.join("")}</div>`;
 }
 
@@ -79,13 +83,13 @@ export async function playground(kind: "home" | "page"): Promise<string> {
   const options = Object.entries(examples).map(
     ([name, state]) => `<option value="${playgroundLink(state).split("#")[1] ?? ""}">${escape(name)}</option>`,
   );
-  const bar = `<div class="bar"><label>Example <select data-examples>${options.join("")}</select></label>
+  const bar = `<div class="bar"><label>Example <select data-examples autocomplete="off">${options.join("")}</select></label>
 <select data-outline aria-label="Go to a declaration"></select><button type="button" data-format>Format</button><button type="button" data-share>Copy link</button><button type="button" data-import>Import a directory</button>
 <input type="file" webkitdirectory hidden aria-label="Directory to import"></div>`;
   const diagram = panel("picture", "Diagram", picture, true);
   const files = panel("files", "Generated files", filesView(result), true);
   return `<div class="play" data-playground="${kind}" data-state="${escape(JSON.stringify(firstCluster))}">
-${kind === "page" ? bar : mistakesBar(text)}<output></output>
+${kind === "page" ? bar : mistakesBar()}<output></output><p role="alert" data-failure></p>
 <section class="source" aria-label="Cluster file"><div class="tabs" data-tabs></div>
 <div data-editor><pre><code>${highlight(text)}</code></pre></div><ul class="problems" aria-label="Problems" aria-live="polite"></ul></section>
 ${panel("imported", "Imported cluster file", importedFile, true)}

@@ -4,7 +4,10 @@ export function button(text: string, press: () => void): HTMLButtonElement {
   const element = document.createElement("button");
   element.type = "button";
   element.textContent = text;
-  element.addEventListener("click", press);
+  // After the first click of a double click, a different button can be under the pointer.
+  element.addEventListener("click", ({ detail }) => {
+    if (detail <= 1) press();
+  });
   return element;
 }
 

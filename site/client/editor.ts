@@ -1,7 +1,9 @@
 // An editor for one file: CodeMirror, connected to the language server.
+import { historyField } from "@codemirror/commands";
 import { jumpToDefinition, LSPPlugin, type LSPClient } from "@codemirror/lsp-client";
 import { codeFolding, foldKeymap, syntaxHighlighting } from "@codemirror/language";
 import { lintGutter, setDiagnostics, type Diagnostic } from "@codemirror/lint";
+import { EditorState } from "@codemirror/state";
 import { EditorView, keymap } from "@codemirror/view";
 import { classHighlighter } from "@lezer/highlight";
 import { basicSetup } from "codemirror";
@@ -24,6 +26,8 @@ export interface EditorOptions {
   readonly name: string;
   readonly uri: string;
   readonly text: string;
+  /** An editor with the same text, whose selection and undo history are kept. */
+  readonly previous: EditorState | undefined;
   readonly changed: () => void;
 }
 
@@ -38,10 +42,9 @@ const followLinks = [
   }),
 ];
 
-export function createEditor({ client, parent, name, uri, text, changed }: EditorOptions): EditorView {
+export function createEditor({ client, parent, name, uri, text, previous, changed }: EditorOptions): EditorView {
   let pending: ReturnType<typeof setTimeout> | undefined;
-  return new EditorView({
-    parent,
+  const config = {
     doc: text,
     extensions: [
       basicSetup,
@@ -63,7 +66,10 @@ export function createEditor({ client, parent, name, uri, text, changed }: Edito
         : [],
       isDaemonFile(name) ? client.plugin(uri, "plaintext") : [],
     ],
-  });
+  };
+  const fields = { history: historyField };
+  const state = previous ? EditorState.fromJSON(previous.toJSON(fields), config, fields) : EditorState.create(config);
+  return new EditorView({ parent, state });
 }
 
 /** Underlines the diagnostics of a file, and returns them with their fixes, errors first. */
@@ -71,19 +77,10 @@ export async function showDiagnostics(
   view: EditorView,
   diagnostics: readonly lsp.Diagnostic[],
 ): Promise<readonly Problem[]> {
-  const plugin = LSPPlugin.get(view);
-  const actions = await plugin?.client.request<lsp.CodeActionParams, readonly lsp.CodeAction[]>(
-    "textDocument/codeAction",
-    {
-      textDocument: { uri: plugin.uri },
-      range: wholeText(view.state.doc),
-      context: { diagnostics: [], only: ["quickfix"] },
-    },
-  );
+  const fixes = await quickFixes(view);
   const mostSevereFirst = diagnostics.toSorted((left, right) => (left.severity ?? 1) - (right.severity ?? 1));
   const problems = mostSevereFirst.map((diagnostic): Problem => {
     const message = typeof diagnostic.message === "string" ? diagnostic.message : diagnostic.message.value;
-    const own = (actions ?? []).filter((action) => action.diagnostics?.some((each) => isSame(each, diagnostic)));
     return {
       from: offsetOf(view.state.doc, diagnostic.range.start),
       to: offsetOf(view.state.doc, diagnostic.range.end),
@@ -92,15 +89,38 @@ export async function showDiagnostics(
       severity: diagnostic.severity === 1 ? "error" : diagnostic.severity === 2 ? "warning" : "info",
       message,
       renderMessage: () => paragraph(...withCode(message)),
-      actions: own.flatMap(({ title, edit }) =>
-        plugin === null || edit?.changes === undefined
-          ? []
-          : [{ name: title.replaceAll("`", ""), apply: () => apply(edit, plugin.client) }],
-      ),
+      actions: fixes
+        .filter((fix) => isFixFor(fix, diagnostic))
+        .map(({ title }) => ({ name: title.replaceAll("`", ""), apply: () => void applyFix(view, diagnostic, title) })),
     };
   });
   view.dispatch(setDiagnostics(view.state, problems));
   return problems;
+}
+
+async function quickFixes(view: EditorView): Promise<readonly lsp.CodeAction[]> {
+  const plugin = LSPPlugin.get(view);
+  if (plugin === null) return [];
+  plugin.client.sync();
+  const actions = await plugin.client.request<lsp.CodeActionParams, readonly lsp.CodeAction[] | null>(
+    "textDocument/codeAction",
+    {
+      textDocument: { uri: plugin.uri },
+      range: wholeText(view.state.doc),
+      context: { diagnostics: [], only: ["quickfix"] },
+    },
+  );
+  return (actions ?? []).filter(({ edit }) => edit?.changes !== undefined);
+}
+
+/** Requests the fix again, because its positions are only valid for one version of the files. */
+async function applyFix(view: EditorView, diagnostic: lsp.Diagnostic, title: string): Promise<void> {
+  const client = LSPPlugin.get(view)?.client;
+  if (client === undefined) return;
+  const versions = client.workspace.files.map((file) => ({ file, doc: file.getView()?.state.doc }));
+  const fix = (await quickFixes(view)).find((each) => each.title === title && isFixFor(each, diagnostic));
+  const isCurrent = versions.every(({ file, doc }) => file.getView()?.state.doc === doc);
+  if (fix?.edit !== undefined && isCurrent) apply(fix.edit, client);
 }
 
 /** A fix can change several files. */
@@ -117,6 +137,6 @@ function apply({ changes = {} }: lsp.WorkspaceEdit, { workspace }: LSPClient): v
   }
 }
 
-function isSame(left: lsp.Diagnostic, right: lsp.Diagnostic): boolean {
-  return left.code === right.code && JSON.stringify(left.range) === JSON.stringify(right.range);
+function isFixFor({ diagnostics = [] }: lsp.CodeAction, { code, range }: lsp.Diagnostic): boolean {
+  return diagnostics.some((each) => each.code === code && JSON.stringify(each.range) === JSON.stringify(range));
 }

@@ -1,4 +1,5 @@
 // A worker that handles a directory dropped on the playground: it opens cluster files, or imports a running cluster's files.
+import { dirname, join } from "node:path";
 import { storeOf, type FileStore } from "../../src/readers/hosts/files/node-files.ts";
 import { treeIn } from "../../src/readers/hosts/files/tree-in.ts";
 import { printImport } from "../../src/surfaces/cli/commands/import/import-summary.ts";
@@ -21,7 +22,9 @@ export interface ImportResult {
 }
 
 addEventListener("message", ({ data }: MessageEvent<readonly ReadFile[]>) => {
-  void importFiles(data).then(postMessage);
+  void importFiles(data)
+    .catch((): ImportResult => ({ message: "These files couldn't be imported. Check whether an archive is damaged." }))
+    .then(postMessage);
 });
 
 async function importFiles(files: readonly ReadFile[]): Promise<ImportResult> {
@@ -48,11 +51,15 @@ async function importFiles(files: readonly ReadFile[]): Promise<ImportResult> {
   };
 }
 
-/** The file that declares the cluster comes first. */
+/** The file that declares the cluster comes first. Links contain the files, so only the JSON files in use are opened. */
 function openFiles(files: readonly ReadFile[]): State {
-  const texts = files
-    .filter(({ path }) => /\.mesos$|(?:^|\/)mesosc\.json$/.test(path))
-    .map(({ path, bytes }) => [path, withoutMark(decodeText(bytes))] as const);
+  const read = (isWanted: (path: string) => boolean): (readonly [string, string])[] =>
+    files.filter(({ path }) => isWanted(path)).map(({ path, bytes }) => [path, withoutMark(decodeText(bytes))]);
+  const sources = read((path) => /\.mesos$|(?:^|\/)mesosc\.json$/.test(path));
+  const used = sources.flatMap(([path, text]) =>
+    Array.from(text.matchAll(/\bjson\(\s*"([^"#]+)/g), ([, file = ""]) => join(dirname(path), file)),
+  );
+  const texts = [...sources, ...read((path) => used.includes(path))];
   const isMain = (text: string): number => Number(/^\s*cluster\s/m.test(text));
   return { files: Object.fromEntries(texts.sort(([, left], [, right]) => isMain(right) - isMain(left))) };
 }

@@ -1,5 +1,6 @@
 // The entry point for every page: theme switching, search, filters, copy buttons and the playground.
 import { addCopyButtons } from "./copy.ts";
+import { reportFailedDownload, startWorker } from "./downloads.ts";
 import { filterOptions } from "./options.ts";
 import { startSearch } from "./search.ts";
 
@@ -22,6 +23,12 @@ const unfold = (): void => {
 wide.addEventListener("change", unfold);
 unfold();
 
+// Following the link would replace the URL's fragment, which has the playground's files.
+document.querySelector(".skip")?.addEventListener("click", (event) => {
+  event.preventDefault();
+  document.querySelector("main")?.focus();
+});
+
 startSearch();
 filterOptions();
 addCopyButtons();
@@ -29,7 +36,7 @@ addCopyButtons();
 const playground = document.querySelector<HTMLElement>("[data-playground]");
 if (playground !== null) {
   // The page is prerendered. The editor and the compiler load in parallel after it is shown.
-  const worker = new Worker(`${document.body.dataset["root"] ?? ""}assets/worker.js`, { type: "module" });
-  const { startPlayground } = await import("./playground.ts");
-  await startPlayground(playground, worker);
+  const worker = startWorker("worker");
+  const editor = await import("./playground.ts").catch(() => reportFailedDownload("editor"));
+  await editor?.startPlayground(playground, worker);
 }

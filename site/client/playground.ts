@@ -1,14 +1,17 @@
 // The playground: an editor next to the cluster's diagram, generated files and plan.
 import { formatDocument } from "@codemirror/lsp-client";
-import { EditorView } from "@codemirror/view";
 import { Marked } from "marked";
 import type { Theme } from "../../src/surfaces/graph/style.ts";
 import type { Result, Requests } from "./compile.ts";
-import { part } from "./dom.ts";
+import { paragraph, part } from "./dom.ts";
+import { startWorker } from "./downloads.ts";
+import { keepDraft } from "./draft.ts";
 import { droppedFiles, pickedFiles, type ReadFile } from "./dropped-files.ts";
 import { escape } from "./escape.ts";
+import { startExamples } from "./examples.ts";
 import { isDaemonFile, nameFor } from "./file-name.ts";
 import type { ImportResult } from "./import.ts";
+import { offerMistakes } from "./mistakes.ts";
 import { createSource } from "./source.ts";
 import { decodeState, encodeFiles, type State } from "./state.ts";
 import { filesView } from "./view.ts";
@@ -18,6 +21,8 @@ const marked = new Marked({
   renderer: { html: ({ text }) => escape(text), link: ({ text }) => escape(text), image: ({ text }) => escape(text) },
 });
 
+const damagedLink = "This link is damaged, so its files can't be opened. Check that you copied all of it.";
+
 export async function startPlayground(element: HTMLElement, worker: Worker): Promise<void> {
   const isPage = element.dataset["playground"] === "page";
   const [picture, files] = [part(element, "[data-picture]"), part(element, "[data-files]")];
@@ -25,42 +30,70 @@ export async function startPlayground(element: HTMLElement, worker: Worker): Pro
   const source = createSource(element, worker, () => void update());
   const request = <Name extends keyof Requests>(name: Name, params: Parameters<Requests[Name]>[0], file = "") =>
     source.clientFor(file).request<unknown, Awaited<ReturnType<Requests[Name]>>>(`playground/${name}`, params);
+  const menu = element.querySelector<HTMLSelectElement>("[data-examples]");
+  const examples = menu && (await startExamples(menu, (state) => void replace(state)));
+  const updateMistakes = offerMistakes(element, source.view);
 
   let loads = 0;
   let latest: State | undefined;
   /** The first version of the files, which the plan starts from. */
   let before: State["files"] | undefined;
   let result: Result | undefined;
+  let node: string | undefined;
   let path: string | undefined;
   /** The cluster file for the zoo.cfg or Compose file in the editor. */
   let imported: State | null = null;
 
-  async function load(state: State): Promise<void> {
+  function load(state: State, options?: { readonly isRename: boolean }): Promise<void> {
     const folder = String(++loads);
     const [main = ""] = Object.keys(state.files);
     before = state.before === undefined ? state.files : { ...state.files, [main]: state.before };
     // The editor is replaced at once, so that no keystroke goes to the previous one while a worker loads.
-    const opened = request("open", { folder, files: state.files }, main);
-    source.load(folder, state.files);
-    await opened;
-    await update();
+    void request("open", { folder, files: state.files }, main);
+    source.load(folder, state.files, options);
+    return update();
+  }
+
+  /** Opens other files. The text that they replace stays in the menu. */
+  function open(state: State, message = "", replaced = source.files()): Promise<void> {
+    const label = JSON.stringify(replaced) === JSON.stringify(state.files) ? undefined : examples?.keep(replaced);
+    const notice = label === undefined ? "" : `To get your previous text back, choose "${label}" in the Example menu.`;
+    status.textContent = `${message.trim()}\n${notice}`.trim();
+    clearOutput();
+    return load(state);
+  }
+
+  /** The browser's Back button returns to the replaced text, too. */
+  async function replace(state: State, message = ""): Promise<void> {
+    await updateLink();
+    history.pushState(null, "", location.href);
+    await open(state, message);
+  }
+
+  /** The panels never show the output of a different text than the editor's. */
+  function clearOutput(reason = ""): void {
+    result = undefined;
+    imported = null;
+    picture.replaceChildren();
+    part(element, "[data-imported] code").replaceChildren();
+    part(element, "[data-imported] p").hidden = true;
+    for (const panel of [files, plan])
+      panel?.replaceChildren(Object.assign(paragraph(reason), { className: "no-output" }));
   }
 
   async function update(): Promise<void> {
-    const [name = "", text = ""] = Object.entries(source.files())[0] ?? [];
+    const texts = source.files();
+    const [[name, text] = ["", ""], ...others] = Object.entries(texts);
     const recognized = nameFor(text, name);
-    if (recognized !== name) return reopenAs(recognized, text);
+    if (!Object.hasOwn(texts, recognized)) {
+      clearOutput();
+      return load({ files: Object.fromEntries([[recognized, text], ...others]) }, { isRename: true });
+    }
     void updateLink();
+    examples?.select(texts);
+    updateMistakes();
     element.classList.toggle("importing", isDaemonFile(name));
     return isDaemonFile(name) ? showImport(name) : showCluster();
-  }
-
-  async function reopenAs(name: string, text: string): Promise<void> {
-    const anchor = source.view()?.state.selection.main.head ?? 0;
-    const loaded = load({ files: { [name]: text } });
-    source.view()?.dispatch({ selection: { anchor: Math.min(anchor, text.length) } });
-    source.view()?.focus();
-    await loaded;
   }
 
   /** The link has the current text of the editors, and nothing else. It doesn't wait for the compiler, so it is never outdated. */
@@ -89,18 +122,18 @@ export async function startPlayground(element: HTMLElement, worker: Worker): Pro
   }
 
   part(element, "[data-imported] button").addEventListener("click", () => {
-    if (imported !== null) void load(imported);
+    if (imported !== null) void replace(imported);
   });
 
   async function showCluster(): Promise<void> {
     const state = { files: source.files() };
     latest = state;
     const theme = document.documentElement.dataset["theme"] as Theme | undefined;
-    const shown = await request("compile", { ...state, before, node: result?.node, theme });
+    const shown = await request("compile", { ...state, before, node, theme });
     if (state !== latest) return;
     before = shown.result?.before ?? before;
-    if (shown.picture !== undefined) picture.innerHTML = shown.picture;
-    element.classList.toggle("stale", shown.result === undefined);
+    if (shown.result === undefined) clearOutput("Fix the errors in your files to see this output.");
+    picture.innerHTML = shown.picture ?? "";
     element.dataset["ready"] = "";
     if (shown.result === undefined) return;
     result = shown.result;
@@ -126,14 +159,14 @@ export async function startPlayground(element: HTMLElement, worker: Worker): Pro
     files.querySelector<HTMLElement>("[aria-current]")?.focus({ preventScroll: true });
   });
   files.addEventListener("change", ({ target }) => {
-    if (result === undefined || !(target instanceof HTMLSelectElement)) return;
-    result = { ...result, node: target.value };
+    if (!(target instanceof HTMLSelectElement)) return;
+    node = target.value;
     void update().then(() => files.querySelector("select")?.focus());
   });
   document.addEventListener("themechange", () => void update());
 
   async function importFiles(found: readonly ReadFile[]): Promise<void> {
-    const importer = new Worker(`${document.body.dataset["root"] ?? ""}assets/import.js`, { type: "module" });
+    const importer = startWorker("import");
     const { state, message } = await new Promise<ImportResult>((resolve) => {
       importer.onmessage = ({ data }: MessageEvent<ImportResult>) => {
         resolve(data);
@@ -141,14 +174,12 @@ export async function startPlayground(element: HTMLElement, worker: Worker): Pro
       importer.postMessage(found);
     });
     importer.terminate();
-    status.textContent = message;
-    if (state !== undefined) await load(state);
+    if (state === undefined) status.textContent = message;
+    else await replace(state, message);
   }
 
   function startBar(): void {
-    const examples = part(element, "[data-examples]") as HTMLSelectElement;
     const picker = part(element, "input[type=file]") as HTMLInputElement;
-    examples.addEventListener("change", () => (location.hash = examples.value));
     part(element, "[data-format]").addEventListener("click", () => {
       const view = source.view();
       if (view !== undefined) formatDocument(view);
@@ -162,46 +193,45 @@ export async function startPlayground(element: HTMLElement, worker: Worker): Pro
         );
     });
     part(element, "[data-import]").addEventListener("click", () => {
+      // Otherwise, choosing the same directory again isn't a change.
+      picker.value = "";
       picker.click();
     });
     picker.addEventListener("change", () => void pickedFiles(picker.files).then(importFiles));
     element.addEventListener("dragover", (event) => {
       event.preventDefault();
     });
-    element.addEventListener("drop", (event) => {
+    const drop = (event: DragEvent): void => {
+      if (event.dataTransfer?.types.includes("Files") !== true) return;
       event.preventDefault();
       void droppedFiles(event.dataTransfer).then(importFiles);
-    });
-    addEventListener("hashchange", () => {
-      void decodeState(location.hash.slice(1)).then((state) => {
-        status.textContent = "";
-        return state && load(state);
-      });
-    });
+    };
+    // Before the editor, which would insert a dropped file into its text.
+    element.addEventListener("drop", drop, { capture: true });
+    addEventListener("hashchange", ({ newURL }) => void followLink(new URL(newURL).hash));
   }
 
-  /** A button replaces the text with a version that has a mistake. Pressing it again restores the example. */
-  function offerMistakes(): void {
-    const buttons = [...element.querySelectorAll<HTMLButtonElement>("[data-mistake]")];
-    const example = source.view()?.state.doc.toString() ?? "";
-    for (const button of buttons) {
-      button.disabled = false;
-      button.addEventListener("click", () => {
-        const isUndo = button.ariaPressed === "true";
-        for (const each of buttons) each.ariaPressed = String(each === button && !isUndo);
-        const view = source.view();
-        const anchor = isUndo ? 0 : Number(button.dataset["position"]);
-        view?.dispatch({
-          changes: { from: 0, to: view.state.doc.length, insert: isUndo ? example : (button.dataset["mistake"] ?? "") },
-          selection: { anchor },
-          effects: EditorView.scrollIntoView(anchor, { yMargin: 50 }),
-        });
-      });
-    }
+  /** A fragment without files leaves the editor as it is, and is replaced with the editor's link. */
+  async function followLink(hash: string): Promise<void> {
+    const state = await decodeState(hash.slice(1));
+    if (state !== undefined) return open(state);
+    status.textContent = isLink(hash) ? damagedLink : "";
+    await updateLink();
   }
 
   if (isPage) startBar();
-  const linked = isPage ? await decodeState(location.hash.slice(1)) : undefined;
-  await load(linked ?? (JSON.parse(element.dataset["state"] ?? "") as State));
-  offerMistakes();
+  const draft = keepDraft(() => source.files());
+  const hasLink = isPage && isLink(location.hash) && location.hash !== draft?.hash;
+  const linked = hasLink ? await decodeState(location.hash.slice(1)) : undefined;
+  const message = hasLink && linked === undefined ? damagedLink : "";
+  status.textContent = message;
+  const first = linked ?? draft;
+  // The page is prerendered with the output of its example.
+  if (first === undefined) return load(JSON.parse(element.dataset["state"] ?? "") as State);
+  return open(first, message, draft?.files);
+}
+
+/** Excludes an anchor such as `#main`. */
+function isLink(hash: string): boolean {
+  return hash.length > 1 && document.getElementById(hash.slice(1)) === null;
 }

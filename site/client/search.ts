@@ -10,18 +10,26 @@ export function startSearch(): void {
   const list = box?.querySelector("ol");
   if (!box || !input || !list) return;
   const root = document.body.dataset["root"] ?? "";
-  let index: Promise<MiniSearch> | undefined;
+  let index: Promise<MiniSearch | undefined> | undefined;
 
-  async function load(): Promise<MiniSearch> {
-    const response = await fetch(`${root}assets/search.json`);
-    return MiniSearch.loadJSON(await response.text(), searchOptions);
+  /** After a failure, the next keystroke tries again. */
+  async function load(): Promise<MiniSearch | undefined> {
+    try {
+      const response = await fetch(`${root}assets/search.json`);
+      return MiniSearch.loadJSON(await response.text(), searchOptions);
+    } catch {
+      index = undefined;
+      return undefined;
+    }
   }
 
   async function search(text: string): Promise<void> {
     index ??= load();
-    const found = (await index).search(text).slice(0, maxResults) as unknown as readonly SearchResult[];
+    const loaded = await index;
+    const found = (loaded?.search(text) ?? []).slice(0, maxResults) as unknown as readonly SearchResult[];
     if (input?.value !== text) return;
-    list?.replaceChildren(...(found.length === 0 ? [emptyItem()] : found.map(itemFor)));
+    const message = loaded ? "No results" : "The search index couldn't be downloaded. Check your connection.";
+    list?.replaceChildren(...(found.length === 0 ? [messageItem(message)] : found.map(itemFor)));
     if (list) list.hidden = text.trim() === "";
   }
 
@@ -67,8 +75,8 @@ export function startSearch(): void {
   });
 }
 
-function emptyItem(): HTMLElement {
+function messageItem(message: string): HTMLElement {
   const item = document.createElement("li");
-  item.textContent = "No results";
+  item.textContent = message;
   return item;
 }

@@ -4,6 +4,7 @@ import type { EditorView } from "@codemirror/view";
 import type * as lsp from "vscode-languageserver-protocol";
 import { annotate } from "./annotations.ts";
 import { button, paragraph, part, withCode } from "./dom.ts";
+import { startWorker } from "./downloads.ts";
 import { createEditor, showDiagnostics, type Problem } from "./editor.ts";
 import { isDaemonFile } from "./file-name.ts";
 import { connect, type Published } from "./language-client.ts";
@@ -12,8 +13,11 @@ import { showOutline } from "./outline.ts";
 export interface Source {
   /** The client of the worker that handles a file with this name. */
   readonly clientFor: (name: string) => LSPClient;
-  /** Replaces all files. `folder` must be new, so that the server treats them as different files. */
-  load(folder: string, files: Readonly<Record<string, string>>): void;
+  /**
+   * Replaces all files. `folder` must be new, so that the server treats them as different files.
+   * A rename has the current texts in the same order, and keeps each editor's selection and undo history.
+   */
+  load(folder: string, files: Readonly<Record<string, string>>, options?: { readonly isRename: boolean }): void;
   /** The current contents, by path. */
   files(): Readonly<Record<string, string>>;
   readonly view: () => EditorView | undefined;
@@ -54,8 +58,7 @@ export function createSource(element: HTMLElement, worker: Worker, changed: () =
 
   function clientFor(name: string): LSPClient {
     if (!isDaemonFile(name)) return client;
-    const script = `${document.body.dataset["root"] ?? ""}assets/daemon-worker.js`;
-    daemonClient ??= connect(new Worker(script, { type: "module" }), published);
+    daemonClient ??= connect(startWorker("daemon-worker"), published);
     return daemonClient;
   }
 
@@ -116,7 +119,7 @@ export function createSource(element: HTMLElement, worker: Worker, changed: () =
     });
   }
 
-  function openFile(folder: string, name: string, text: string): OpenFile {
+  function openFile(folder: string, name: string, text: string, previous: EditorView | undefined): OpenFile {
     const uri = `file:///${[folder, ...name.split("/")].map(encodeURIComponent).join("/")}`;
     const place = document.createElement("div");
     editors.append(place);
@@ -126,6 +129,7 @@ export function createSource(element: HTMLElement, worker: Worker, changed: () =
       name,
       uri,
       text,
+      previous: previous?.state,
       changed() {
         if (LSPPlugin.get(view) === null) void save(folder, uri);
         describe(view);
@@ -138,14 +142,17 @@ export function createSource(element: HTMLElement, worker: Worker, changed: () =
 
   return {
     clientFor,
-    load(folder, contents) {
+    load(folder, contents, options) {
+      const renamed = options?.isRename === true ? files : [];
+      const hadFocus = current?.view.hasFocus === true;
       for (const { view } of files) view.destroy();
       editors.replaceChildren();
-      files = Object.entries(contents).map(([name, text]) => openFile(folder, name, text));
+      files = Object.entries(contents).map(([name, text], index) => openFile(folder, name, text, renamed[index]?.view));
       // A link has the names of the files too, so any other name than the default is shown.
       const hasTabs = files.some(({ name }) => name !== "cluster.mesos");
       tabs.replaceChildren(...(hasTabs ? files.map(({ tab }) => tab) : []));
       if (files[0] !== undefined) show(files[0]);
+      if (hadFocus) current?.view.focus();
     },
     files: texts,
     view: () => current?.view,

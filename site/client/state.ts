@@ -20,8 +20,8 @@ export async function decodeState(text: string): Promise<State | undefined> {
     const bytes = Uint8Array.from(atob(text.replaceAll("-", "+").replaceAll("_", "/")), (char) => char.charCodeAt(0));
     const json = await pipe(new Blob([bytes]), new DecompressionStream("deflate-raw"));
     const state = JSON.parse(new TextDecoder().decode(json)) as Partial<State> | null;
-    const isState =
-      typeof state?.files === "object" && Object.values(state.files).every((file) => typeof file === "string");
+    const texts = typeof state?.files === "object" ? Object.values(state.files) : [];
+    const isState = texts.length > 0 && [...texts, state?.before ?? ""].every((text) => typeof text === "string");
     return isState ? (state as State) : undefined;
   } catch {
     return undefined;

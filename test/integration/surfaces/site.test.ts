@@ -258,6 +258,113 @@ describe.skipIf(lacks("chromium"))("the website", () => {
     await page.locator("[data-picture]", { hasText: "3 nodes" }).waitFor();
   });
 
+  describe("with the user's own text", () => {
+    const note = "# my note";
+    const shows = (page: Page, text: string): Promise<void> => page.locator(".cm-content", { hasText: text }).waitFor();
+    async function insert(page: Page, key: string, text: string): Promise<void> {
+      await page.locator(".cm-content").first().focus();
+      await page.keyboard.press(key);
+      await page.keyboard.insertText(text);
+    }
+
+    it("keeps it after the skip link, a damaged link, a reload and another example", async () => {
+      const page = await openPlayground("#damaged");
+      expect(await page.locator("output").innerText()).toContain("link is damaged");
+      await insert(page, "Control+Home", `${note}\n`);
+      await page.getByText("Skip to content").press("Enter");
+      expect(page.url()).not.toContain("#main");
+      await page.reload();
+      await shows(page, note);
+      await page.evaluate("location.hash = location.hash.slice(0, 40)");
+      await page.locator("output", { hasText: "link is damaged" }).waitFor();
+      const menu = page.getByLabel("Example");
+      for (const goBack of [() => page.goBack(), () => menu.selectOption("Your text 1")]) {
+        await menu.selectOption("A small cluster");
+        await page.locator(".cm-line", { hasText: note }).waitFor({ state: "detached" });
+        await goBack();
+        await shows(page, note);
+      }
+    });
+
+    it("keeps it on the home page, through mistakes and a visit to another page", async () => {
+      const page = await open("index.html");
+      await insert(page, "Control+Home", `${note}\n`);
+      for (const name of ["Wrong URL", "Even quorum"]) await page.getByRole("button", { name }).click();
+      await page.goto(`${server.address}guides/start.html`);
+      await page.locator("a.home").click();
+      await page.getByRole("button", { name: "Even quorum", pressed: true }).click();
+      expect(await textIn(page)).toMatch(/^# my note.*masters on m\[1\.\.3\]/s);
+      expect(await textIn(page)).not.toContain("zk://10.0.0.11");
+    });
+
+    it("opens its JSON file, and keeps that and the undo history when a zoo.cfg is pasted", async () => {
+      const folder = temporaryFolder();
+      for (const name of ["hosts.mesos", "hosts.json", "tsconfig.json"])
+        cpSync(join(root, "site", name), join(folder, name));
+      const page = await openPlayground();
+      await page.locator("input[type=file]").setInputFiles(folder);
+      await shows(page, "hosts.json#/hosts");
+      await insert(page, "Control+a", zooCfg(["z1"]));
+      await page.getByRole("button", { name: "zoo.cfg" }).waitFor();
+      await page.keyboard.press("Control+z");
+      await page.locator("[data-picture]", { hasText: "7 nodes" }).waitFor();
+      expect(await page.locator("[data-tabs] button").allInnerTexts()).toEqual(["cluster.mesos", "hosts.json"]);
+    });
+
+    it("shows no outdated output, and applies a fix once", async () => {
+      const page = await openPlayground();
+      await page.locator("select[data-node]").selectOption("a2");
+      await page.locator(".cm-line", { hasText: "masters on" }).click();
+      await insert(page, "End", "\n  quorum = 1");
+      await page.locator("[data-files]", { hasText: "Fix the errors" }).waitFor();
+      expect(await page.locator("[data-files] pre, [data-plan] table").count()).toBe(0);
+      await page.getByRole("button", { name: "Remove quorum" }).dblclick();
+      expect(await page.locator("select[data-node]").inputValue()).toBe("a2");
+      expect(await textIn(page)).toContain('\n  work_dir = "/srv/mesos"\n}');
+    });
+
+    it.each([
+      ["worker.js", "compiler"],
+      ["playground-*.js", "editor"],
+      ["search.json", "search index"],
+    ])("reports a failed download of %s", async (file, name) => {
+      const page = await open("playground.html", async (blank) => {
+        await blank.route(`**/${file}`, (route) => route.abort());
+        blank.removeAllListeners("console");
+      });
+      await page.getByLabel("Search").fill("quorum");
+      expect(await page.getByText(`The ${name} couldn't be downloaded`).innerText()).toContain("your connection");
+    });
+
+    it("is readable on a phone in dark mode", async () => {
+      const page = await open("playground.html", async (blank) => {
+        await blank.setViewportSize({ width: 390, height: 800 });
+        await blank.emulateMedia({ colorScheme: "dark" });
+      });
+      async function expectUnclipped(selector: string): Promise<void> {
+        await page.locator(selector).waitFor();
+        const visiblePart = `new Promise((done) => new IntersectionObserver(([entry]) => done(entry.intersectionRatio))
+          .observe(document.querySelector("${selector}")))`;
+        await expect.poll(() => page.evaluate(visiblePart)).toBeGreaterThan(0.99);
+      }
+      await page.waitForSelector("[data-ready]");
+      await page.locator(".cm-content").press("Control+a");
+      await page.locator(".cm-selectionBackground").first().waitFor();
+      const color = `getComputedStyle(document.querySelector(".cm-selectionBackground")).backgroundColor`;
+      const channels = (await page.evaluate<string>(color)).split(/\D+/).map(Number);
+      expect(Math.max(...channels)).toBeLessThan(128);
+      await page.keyboard.type("cluster c { firew");
+      await expectUnclipped(".cm-completionInfo");
+      await page.getByLabel("Search").fill("quorum");
+      await expectUnclipped("search ol");
+    });
+  });
+
+  it("answers a malformed URL with 404", async () => {
+    for (const path of ["100%", "%00", "/", "index.html/x"])
+      expect((await fetch(server.address + path)).status).toBe(404);
+  });
+
   it("can be navigated with the keyboard only", async () => {
     const page = await openPlayground();
     const controls = page.locator("a[href], button, input:not([hidden]), select, summary, [contenteditable=true]");
