@@ -154,9 +154,7 @@ async function measureStartup() {
     printRow(`check of the walkthrough, Node ${version}`, inMilliseconds(times.current));
     printBaseline("first run, which writes the code cache", times.first);
     printBaseline("node -e 0", times.bound);
-    // mesosc 0.8.0 has a code cache only for the Node that built it.
-    const isPreviousUncached = release.version === "0.8.0" && node !== process.execPath;
-    printBaseline(`mesosc ${release.version}`, times.previous, isPreviousUncached ? 0.6 : 1);
+    printBaseline(`mesosc ${release.version}`, times.previous, 1);
   }
   if (otherNodes.length === 0) printRow("check with other Nodes", "", "", "", "SKIPPED: OTHER_NODES is not set");
 }

@@ -121,8 +121,6 @@ export const commands: ${loaders(list, "CliCommand", "src/surfaces/cli/commands"
 export const variableKinds: ReadonlyMap<string, string> = new Map(${JSON.stringify(kinds)});
 
 export const variableDefaults: ReadonlyMap<string, number> = new Map(${JSON.stringify(defaults)});
-
-export const unprefixedVariables: readonly string[] = [${/^UNPREFIXED = \(([^)]*)\)/m.exec(options)[1]}];
 `;
   },
 

@@ -36,7 +36,7 @@ export function applyDriver(mesosc: string): Driver {
 export function playbookDriver(mesosc: string): Driver {
   const compile = `"${process.execPath}" "${mesosc}" compile prod.mesos -o out/ --format ansible`;
   const deploy = `${compile}\nANSIBLE_SSH_TRANSFER_METHOD=piped ${playbook} --forks 10\n${compile}`;
-  return { deploy, run: playbook, restart: `${playbook} -e restart=zookeeper` };
+  return { deploy, run: playbook, restart: `${playbook} -e mesosc_restart=zookeeper` };
 }
 
 /** A script that logs in to the first hosts of a /24 network, as many at once as mesosc does. */

@@ -38,8 +38,6 @@ export async function activate(context: vscode.ExtensionContext): Promise<void> 
     running,
     vscode.commands.registerCommand("mesosc.status", () => checkStatus(bundled, running)),
     vscode.commands.registerCommand("mesosc.showFiles", showFiles),
-    // An alias that keeps key bindings from the first version working.
-    vscode.commands.registerCommand("mesosc.showNodeFile", showFiles),
     vscode.commands.registerCommand("mesosc.restart", restart),
     vscode.workspace.onDidChangeConfiguration(restartIfReplaced),
     vscode.workspace.onDidGrantWorkspaceTrust(restartIfReplaced),

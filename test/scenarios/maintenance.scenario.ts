@@ -1,9 +1,7 @@
 // `mesosc restart`, `stop` and `start`, as a sudo user.
 import { assert } from "vitest";
-import { programOf } from "../../bench/release.mjs";
 import { quickJava } from "../helpers/java.ts";
 import { assertFailed, assertNoOutage, assertSucceeded, assertUntouched, untilServing } from "./harness/assertions.ts";
-import { prepareForOldRelease } from "./harness/checkout.ts";
 import { clusterFile, harmlessChange, harmlessSetting, nodeRange } from "./harness/cluster-files.ts";
 import { playbook } from "./harness/driver.ts";
 import { isListening, pids, shell, waitFor } from "./harness/hosts.ts";
@@ -92,10 +90,6 @@ scenario(
       assertSucceeded(result);
       assert.match(result.output, /4 of 5 healthy.*z2 was stopped.*Skipped/s);
     }
-    const compile = `rm -rf out out.deployed && node ${programOf("0.5.0")} compile prod.mesos -o out/ --format ansible`;
-    const old = run.clone("old");
-    prepareForOldRelease(old);
-    assert.match((await old.run(`${compile} && ${playbook.resume("")}`)).output, /a newer mesosc/);
     assert.isFalse(isListening(z2));
     const started = await operator.mesosc("start z2", colleague);
     assertSucceeded(started);

@@ -1,9 +1,8 @@
-// Stale compiles, stale checkouts, and older versions of mesosc.
+// Stale compiles and stale checkouts.
 import { assert } from "vitest";
-import { programOf } from "../../bench/release.mjs";
 import { quickJava } from "../helpers/java.ts";
 import { assertFailed, assertNoOutage, assertSucceeded, assertUntouched } from "./harness/assertions.ts";
-import { prepareForOldRelease, type Checkout } from "./harness/checkout.ts";
+import type { Checkout } from "./harness/checkout.ts";
 import { clusterFile, harmlessChange } from "./harness/cluster-files.ts";
 import { pids, shell } from "./harness/hosts.ts";
 import { scenario } from "./harness/scenario.ts";
@@ -12,8 +11,6 @@ const ssh = '--ssh-config "$SSH_CONFIG"';
 const apply = `mesosc apply --yes ${ssh}`;
 const playbook = "ansible-playbook -i out/inventory.yml out/rollout.yml";
 const commit = "git add prod.mesos out.deployed && git -c user.name=a -c user.email=a@example.com commit -qm change";
-/** These versions refuse hosts that a newer one has deployed. */
-const releases = ["0.3.0", "0.4.0", "0.5.0"].map(programOf);
 
 // The lab gives every service this variable, which `status` would otherwise report as drift.
 const labSettings = `environment { JAVA_TOOL_OPTIONS = "${quickJava}" }`;
@@ -25,7 +22,7 @@ async function assertReports(checkout: Checkout, script: string, message: RegExp
   assert.match(result.output, message);
 }
 
-scenario("a stale compile, a stale checkout and an older mesosc change nothing", { baseline }, async (run) => {
+scenario("a stale compile and a stale checkout change nothing", { baseline }, async (run) => {
   const { checkout: alice, hosts, servers } = run;
   const before = await pids(servers);
   const bob = run.clone("bob");
@@ -43,13 +40,6 @@ scenario("a stale compile, a stale checkout and an older mesosc change nothing",
   await assertReports(bob, `mesosc status --ssh ${ssh}`, /^This checkout is stale.*@laptop,/);
   assertSucceeded(await bob.run(`git diff --exit-code && git pull -q ../operator && ${apply}`));
 
-  for (const [index, release] of releases.entries()) {
-    const old = run.clone(`old${index}`);
-    old.write("prod.mesos", harmlessChange);
-    prepareForOldRelease(old);
-    const compile = `rm out.deployed && node ${release} compile prod.mesos -o out/ --format ansible`;
-    await assertReports(old, `${compile} && ${playbook}`, /a newer mesosc|is also .* inventory/);
-  }
   assert.notMatch(await shell(hosts.z1, "ls /var/lib/mesosc"), /^rollout$/m, "a lock remains");
   assert.include(await shell(hosts.z1, "ls /etc/mesosc"), "zookeeper-backup.sh");
 

@@ -666,10 +666,6 @@ const cases: Readonly<Record<string, Case>> = {
   ],
   "that lock expires": [[deployed, killed, { ...bob, after: 700 }], restarted],
   "mesosc_unlock takes it over": [[deployed, killed, { ...bob, variables: { mesosc_unlock: true } }], restarted],
-  "a lock of version 0.4 lasts two hours": [
-    [deployed, { source: changed, after: 700, hosts: { z1: { lock: "bob@desk:1", lock_renewed: 1_000_000 } } }],
-    refused("its lock expires after 120 minutes"),
-  ],
   "a colleague has deployed other settings": [
     [deployed, bob, { variables: { mesosc_revert: true }, source: cluster("maxClientCnxns = 50") }],
     refused("zookeeper on z1 has drifted from the plan: maxClientCnxns."),
@@ -685,12 +681,7 @@ const cases: Readonly<Record<string, Case>> = {
     refused("compile the cluster file again"),
   ],
   mesosc_restart: [[deployed, { variables: { mesosc_restart: ["zookeeper"] } }], restarted],
-  "restart without the prefix": [[deployed, { variables: { restart: "zookeeper" } }], restarted],
-  "somebody else's `restart: true`": [
-    [deployed, { variables: { restart: true, tries: "many", unlock: {} } }],
-    unchanged,
-  ],
-  "somebody else's `restart: [zookeeper]`": [[deployed, { variables: { restart: ["zookeeper"] } }], unchanged],
+  "a variable without the prefix": [[deployed, { variables: { restart: "zookeeper" } }], unchanged],
   "mesosc_restart with a wrong type": [
     [deployed, { variables: { mesosc_restart: true } }],
     refused("The variable mesosc_restart must be names separated by commas, or a list"),

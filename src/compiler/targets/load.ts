@@ -3,7 +3,6 @@ import type { Disk } from "../../support/disk.ts";
 import { trimTrailingSlashes } from "../../support/trailing-slashes.ts";
 import { diagnose, type Diagnostic } from "../diagnostics/code.ts";
 import { targetInvalid } from "./codes.ts";
-import { upgradeTargetFiles } from "../compat/targets/target-files.ts";
 import { linkTargets } from "./link.ts";
 import type { Targets } from "./target.ts";
 import type { RawTargets } from "./target-files.ts";
@@ -34,11 +33,10 @@ export async function loadTargets(disk: Disk, folders: readonly string[], builti
     }
     const { valid, diagnostics: errors } = validateTargets(raw, existingTargets(targets, all.shapes));
     diagnostics.push(...errors);
-    const upgraded = upgradeTargetFiles(valid);
     all = {
-      targets: [...all.targets, ...upgraded.targets],
+      targets: [...all.targets, ...valid.targets],
       platforms: [...all.platforms, ...valid.platforms],
-      variables: [...all.variables, ...upgraded.variables],
+      variables: [...all.variables, ...valid.variables],
       shapes: [...all.shapes, ...valid.shapes],
       clients: [...all.clients, ...valid.clients],
       guard: builtin.guard,

@@ -8,8 +8,6 @@ export interface ParsedJson<Value = unknown> {
   readonly value: Value;
   readonly source: Source;
   readonly root: JsonNode;
-  /** For each renamed key of `value`, the legacy name that it may have in the source. */
-  readonly legacyNames?: Readonly<Record<string, string>>;
 }
 
 /** The keys and indices that lead to a value. */
@@ -32,11 +30,10 @@ export function listText(names: readonly string[]): string {
 
 /** The span of the value at `path`, or of its key. If nothing is there, the span of the closest enclosing value. */
 export function spanAt(json: ParsedJson, path: JsonPath, part: "key" | "value" = "value"): Span {
-  const { source, root, legacyNames = {} } = json;
+  const { source, root } = json;
   let [node, key]: [JsonNode, Pick<Span, "start" | "end"> | undefined] = [root, undefined];
   for (const step of path) {
-    const names = [step, legacyNames[step]];
-    const entry = node.kind === "map" ? node.entries.find((each) => names.includes(each.key)) : undefined;
+    const entry = node.kind === "map" ? node.entries.find((each) => each.key === step) : undefined;
     const next = node.kind === "list" ? node.items[Number(step)] : entry?.value;
     if (next === undefined) break;
     [node, key] = [next, entry];

@@ -9,7 +9,6 @@ import shapesSchema from "../../../targets/schemas/shapes.json" with { type: "js
 import { diagnose, type Diagnostic } from "../diagnostics/code.ts";
 import type { Source } from "../text/source.ts";
 import { targetInvalid, type TargetInvalid } from "./codes.ts";
-import { upgradeParsedFile } from "../compat/targets/target-files.ts";
 import { parseJson, spanAt, type JsonPath, type ParsedJson } from "./parse-json.ts";
 import { validateJson, type SchemaReference } from "./validate/validate-json.ts";
 import type { SchemaTypes } from "./target-files.ts";
@@ -41,10 +40,9 @@ export function* readTargetFile<Name extends keyof SchemaTypes>(
     return undefined;
   }
   const name = typeof schemaFor === "string" ? schemaFor : schemaFor(parsed.value);
-  const json = upgradeParsedFile(parsed, name);
-  const { errors, references } = validateJson(schemas[name], json);
+  const { errors, references } = validateJson(schemas[name], parsed);
   for (const { span, data } of errors) yield diagnose(targetInvalid, span, data);
-  return errors.length > 0 ? undefined : { json: json as ParsedJson<SchemaTypes[Name]>, references };
+  return errors.length > 0 ? undefined : { json: parsed as ParsedJson<SchemaTypes[Name]>, references };
 }
 
 /** An error in a file that matches its schema, such as an unknown name. */

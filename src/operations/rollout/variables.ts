@@ -5,7 +5,7 @@ import { escapeControls } from "../../compiler/diagnostics/escape-controls.ts";
 import type { OutputLocation } from "../../compiler/emit/state-file.ts";
 import type { CheckedCluster } from "../../compiler/model/cluster.ts";
 import { serviceGroups } from "../deploy/service-groups.ts";
-import { unprefixedVariables, variableKinds } from "../deploy/variables.generated.ts";
+import { variableKinds } from "../deploy/variables.generated.ts";
 import { listOf, parseYaml, textOf } from "../../readers/hosts/containers/compose/yaml.ts";
 import { isObject } from "../../support/json.ts";
 import { unknownName, UsageError } from "../../compiler/cli-context.ts";
@@ -54,7 +54,7 @@ export function inventoryVariables({ root, shown }: OutputLocation): InventoryVa
     const used: string[] = [];
     for (const [key, value] of Object.entries(parsed.fields)) {
       if (key.startsWith("ansible_")) ignored.push({ what: `${key} in ${file}`, help: connectionHelp });
-      if (!key.startsWith("mesosc_") && !unprefixedVariables.includes(key)) continue;
+      if (!key.startsWith("mesosc_")) continue;
       const literal = /^group_vars\/all($|\/|\.\w+$)/.test(path) ? literalVariables(key, value) : undefined;
       if (literal === undefined) ignored.push({ what: `${key} in ${file}`, help: setHelp });
       else used.push(key);
@@ -62,8 +62,8 @@ export function inventoryVariables({ root, shown }: OutputLocation): InventoryVa
     }
     if (used.length > 0) notes.push(`using ${used.join(", ")} from ${file}`);
   }
-  const effective = [...values].filter(([key]) => !values.has(`mesosc_${key}`));
-  return { variables: Object.fromEntries(effective.flatMap(([, each]) => Object.entries(each))), notes, ignored };
+  const variables = Object.fromEntries([...values.values()].flatMap((each) => Object.entries(each)));
+  return { variables, notes, ignored };
 }
 
 /** In Ansible's order, without hidden files and editors' backups. */
@@ -76,7 +76,7 @@ function variableFiles(root: string, path: string): readonly string[] {
   return names.sort().flatMap((name) => variableFiles(root, `${path}/${name}`));
 }
 
-/** Undefined for a template, an unknown name, or a value of the wrong type. */
+/** Undefined for a template or an unknown name, and if only one of the value and the variable is a map. */
 function literalVariables(key: string, value: unknown): Variables | undefined {
   const name = key.replace(/^mesosc_/, "");
   const kind = variableKinds.get(name);
@@ -85,9 +85,5 @@ function literalVariables(key: string, value: unknown): Variables | undefined {
   if (isObject(value) !== (kind === "commands")) return undefined;
   if (isObject(value))
     return Object.fromEntries(Object.keys(value).map((service, index) => [`${name}.${service}`, texts[index] ?? ""]));
-  const text = texts.join(",");
-  // The executor rejects an invalid value, but without the prefix, the variable may be another playbook's.
-  const isFlag = /^(true|false|yes|no|on|off)$/i.test(text);
-  const fits = kind === "count" ? /^\d+$/.test(text) : kind === "flag" ? isFlag : typeof value === "string" && !isFlag;
-  return fits || name !== key ? { [name]: text } : undefined;
+  return { [name]: texts.join(",") };
 }

@@ -13,7 +13,6 @@ import { tarOutput } from "../../compiler/emit/tar.ts";
 import { treeOutput } from "../../compiler/emit/tree.ts";
 import type { Counts } from "../../compiler/emit/write-outcome.ts";
 import { writeOutput } from "../../compiler/emit/write.ts";
-import type { TreeFile } from "../../compiler/generate/tree.ts";
 import {
   analyzeInput,
   checkInput,
@@ -23,23 +22,20 @@ import {
   readInput,
   requireChecked,
   type Compiled,
-  type GeneratedTree,
   type Input,
-  type NodeTree,
 } from "./library.ts";
 import type { CheckResult } from "./check-result.ts";
 import { printSnapshot } from "../../compiler/emit/snapshot.ts";
 import { generate } from "../../compiler/generate/generate.ts";
 import { exportJson, type ExportJson } from "../../operations/export/export-json.ts";
 import { realDisk } from "../../compiler/workspace/real-disk.ts";
-import { Secret } from "../../support/secret.ts";
 import { version } from "../../support/version.ts";
 import { linkedBuiltinTargets } from "../../compiler/workspace/workspace.ts";
 
 export * from "./shared-exports.ts";
 export type { Counts as WriteCounts } from "../../compiler/emit/write-outcome.ts";
 
-export interface CompileResult<Node = NodePlan> extends Compiled<Node> {
+export interface CompileResult extends Compiled {
   /**
    * Writes all nodes and a manifest to a directory. Rejects with a `WriteError`, and leaves the directory unchanged, if the
    * cluster has errors, if it renumbers the directory's servers, if files that mesosc did not create would be overwritten or
@@ -56,17 +52,6 @@ export interface WriteOptions {
   /** Write only these nodes. */
   readonly nodes?: readonly string[];
 }
-
-export interface PlannedFile extends TreeFile {
-  /** Whether `content` is a secret. */
-  readonly secret: boolean;
-}
-
-export interface NodePlan extends NodeTree {
-  readonly files: readonly PlannedFile[];
-}
-
-type GeneratedPlan = Omit<GeneratedTree, "files"> & Pick<NodePlan, "files">;
 
 /** Thrown by `write`. Contains the same problems that the command line prints. */
 export class WriteError extends Error {
@@ -89,7 +74,7 @@ export async function check(input: Input): Promise<CheckResult> {
  * running services, as the command line does. Rejects if the file cannot be read. Rejects with a `WriteError` if the
  * manifest or the state file of `output` is corrupt.
  */
-export async function compile(input: Input & { readonly output?: string }): Promise<CompileResult<GeneratedPlan>> {
+export async function compile(input: Input & { readonly output?: string }): Promise<CompileResult> {
   const complete = withDefaults(input);
   const { folder } = complete;
   const history = input.output === undefined ? undefined : await readHistory(resolve(folder, input.output), "read");
@@ -100,7 +85,6 @@ export async function compile(input: Input & { readonly output?: string }): Prom
   const { result, trees } = compileResult(analyze(request));
   return {
     ...result,
-    nodes: () => nodePlans(result.nodes()),
     async write(directory, { format = "tree", force = false, nodes } = {}) {
       if (trees === undefined) {
         throw new WriteError([
@@ -177,13 +161,6 @@ async function readHistory(directory: string, access: Access, force = false): Pr
     return record === undefined || "gone" in record ? undefined : { ...toHistory(output, state, record), use };
   } catch (error) {
     throw error instanceof OutputError ? new WriteError([error.problem]) : error;
-  }
-}
-
-/** Adds `secret` to each file, for compatibility with callers of the first library version. */
-function* nodePlans(nodes: Iterable<GeneratedTree>): Iterable<GeneratedPlan> {
-  for (const node of nodes) {
-    yield { ...node, files: node.files.map((file) => ({ ...file, secret: file.content instanceof Secret })) };
   }
 }
 

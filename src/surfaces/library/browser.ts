@@ -8,7 +8,6 @@ import {
   exportRequest,
   requireChecked,
   type Compiled,
-  type GeneratedTree,
   type Input,
 } from "./library.ts";
 import type { CheckResult } from "./check-result.ts";
@@ -31,7 +30,7 @@ export async function check(input: Input & Files): Promise<CheckResult> {
 }
 
 /** Compiles a cluster file. Rejects only if the file is missing. */
-export async function compile(input: Input & Files): Promise<Compiled<GeneratedTree>> {
+export async function compile(input: Input & Files): Promise<Compiled> {
   return compileResult(await analyzeFiles(input, { needsSecrets: true })).result;
 }
 

@@ -10,7 +10,7 @@ import { isSnapshot, printSnapshot } from "../../compiler/emit/snapshot.ts";
 import { snapshotDifference } from "../../compiler/emit/snapshot-diff.ts";
 import { withUnixLines } from "../../compiler/text/decode.ts";
 import { drawCluster, type DrawOptions } from "../graph/draw-cluster.ts";
-import type { ClusterTrees, NodeTree as Tree } from "../../compiler/generate/tree.ts";
+import type { ClusterTrees, NodeTree } from "../../compiler/generate/tree.ts";
 import { format as formatSource } from "../../formatter/format.ts";
 import { readMain } from "../../compiler/workspace/cluster-files.ts";
 import { isClusterSource } from "../../compiler/workspace/cluster-source.ts";
@@ -33,29 +33,13 @@ export interface Input {
   readonly environment?: Readonly<Record<string, string | undefined>>;
 }
 
-/**
- * Code that constructs a tree may omit these properties, and code that reads one needs no check for undefined. A mapped type
- * keeps a property optional, and TypeScript adds `undefined` to it only if its type doesn't mention `void`.
- */
-type Omittable<Keys extends Partial<Tree>> = {
-  // oxlint-disable-next-line typescript/no-invalid-void-type
-  readonly [Key in keyof Keys]: Tree[Key & keyof Tree] | (Tree[Key & keyof Tree] & void);
-};
-
-/** The files and services of a node. Declare any new property as optional. */
-export interface NodeTree
-  extends Omit<Tree, "record" | "bundles">, Omittable<Partial<Pick<Tree, "record" | "bundles">>> {}
-
-/** A tree from `compile`, which has every property. */
-export type GeneratedTree = Readonly<Tree>;
-
-export interface Compiled<Node = NodeTree> extends CheckResult {
+export interface Compiled extends CheckResult {
   readonly cluster: string | undefined;
   /**
    * The files and services of each node, in the order of the cluster file. Empty if there are errors. Nodes are generated
    * during the iteration and not kept, so large clusters need little memory.
    */
-  nodes(): Iterable<Node>;
+  nodes(): Iterable<NodeTree>;
   /**
    * Returns an SVG picture of the cluster, like `mesosc graph`, with any errors marked. Returns undefined if the cluster
    * file declares no cluster. The colors follow the viewer's color scheme unless you set a theme.
@@ -164,11 +148,11 @@ export async function differenceFrom(saved: string, input: CompleteInput, disk: 
 
 /** The result, and the trees if there are no errors. */
 export function compileResult(analysis: Analysis): {
-  readonly result: Compiled<GeneratedTree>;
+  readonly result: Compiled;
   readonly trees?: ClusterTrees;
 } {
   const trees = analysis.checked === undefined ? undefined : generate(analysis.checked);
-  const result: Compiled<GeneratedTree> = {
+  const result: Compiled = {
     ...checkResult(analysis),
     cluster: analysis.cluster?.name,
     nodes: () => trees?.nodes() ?? [],

@@ -114,9 +114,7 @@ describe("the manifest", () => {
   test("has the commands that the extension registers, and menus for them", () => {
     const registered = [...source.matchAll(/registerCommand\("([^"]+)"/g)].map(([, command]) => command);
     const declared = contributes.commands.map(({ command }) => command);
-    // This name exists only for key bindings that users made with earlier versions.
-    const earlier = "mesosc.showNodeFile";
-    expect([...declared, earlier].sort()).toEqual(registered.sort());
+    expect(declared.toSorted()).toEqual(registered.sort());
     for (const { command } of Object.values(contributes.menus).flat()) expect(declared).toContain(command);
     // The client registers the commands of the server, and VS Code allows only one registration.
     for (const command of Object.values(commandNames)) expect(declared).not.toContain(command);

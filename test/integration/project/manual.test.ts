@@ -66,16 +66,6 @@ framework marathon on m1 { tls = true }
   expect(await follow("docs/mesos/security.md#tls: mesosc certs", shell)).toMatch(/nodes\/m1\.pem .* issued/);
 });
 
-test("returning to an older version removes the guard from every service", async () => {
-  const facts = "address=10.0.0.11\n# End of the facts\n";
-  const names = ["mesos-master.facts", "zookeeper.facts"];
-  const guarded = Object.fromEntries(names.map((name) => [name, `${facts}declare -F list_history\n`]));
-  const { folder, shell, read } = project({ ...guarded, "history-prod": "" });
-  await follow("docs/internals/records.md#older-versions", shell, { values: { "/var/lib/mesosc": folder } });
-  expect(names.map(read)).toEqual([facts, facts]);
-  expect((await shell("ls")).output).not.toContain("history");
-});
-
 /** Stands in for GitLab's API, and collects the requests. */
 async function serveNotes() {
   const requests: { url: string | undefined; token: unknown; body: string | null }[] = [];

@@ -1,5 +1,4 @@
 // Scenarios use the flags of `mesosc apply`. With DRIVER=playbook, they run the playbook, which older builds also have.
-import { unprefixedVariables } from "../../../src/operations/deploy/variables.generated.ts";
 import { scaledSeconds } from "../../helpers/timeouts.ts";
 
 export interface Driver {
@@ -29,14 +28,14 @@ const applyCommand = (args: string): string =>
 const playbookCommand = (args: string): string =>
   `ansible-playbook -i out/inventory.yml out/rollout.yml ${ansibleArguments(withTimeout(args))}`;
 
-/** Other arguments are passed on. Version 0.4.0 has no prefixed variables. */
+/** Other arguments are passed on. */
 function ansibleArguments(args: string): string {
   return args
     .replace(
       /--set install\.(\S+)='([^']*)'/g,
-      (_, service: string, command: string) => `-e '${JSON.stringify({ install: { [service]: command } })}'`,
+      (_, service: string, command: string) => `-e '${JSON.stringify({ mesosc_install: { [service]: command } })}'`,
     )
-    .replace(/--set (\w+)/g, (_, name: string) => `-e ${unprefixedVariables.includes(name) ? "" : "mesosc_"}${name}`)
+    .replaceAll("--set ", "-e mesosc_")
     .replaceAll("--allow revert", "-e mesosc_revert=true")
     .replaceAll("--confirm ", "-e mesosc_confirm=")
     .replaceAll("--node", "--limit")

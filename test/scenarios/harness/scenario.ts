@@ -77,8 +77,6 @@ async function begin(setup: Setup, log: string): Promise<Scenario> {
 
 async function deploy(environment: Environment, baseline: string, servers: readonly Node[]): Promise<void> {
   assertSucceeded(await environment.checkout.rollOut(baseline), "the rollout of the baseline");
-  // Version 0.4.0 starts observers only in a second run. The first rollout with observers has its own scenario.
-  if (!servers.every(isListening)) await environment.checkout.rollOut(baseline);
   await untilServing(environment, servers);
   environment.rollouts.length = 0;
 }

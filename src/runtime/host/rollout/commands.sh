@@ -133,10 +133,9 @@
 #: reads directories records service work
 #: sets resumed service work
 
-# A service's script starts with its variables, and ends with its archive. The stored variables also get code that stops a
-# playbook of an earlier mesosc (history.sh).
+# A service's script starts with its variables, and ends with its archive.
 facts() {
-  sed '/^# End of the facts$/q' "$0" && older_version_guard
+  sed '/^# End of the facts$/q' "$0"
 }
 
 archive() {

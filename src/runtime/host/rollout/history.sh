@@ -25,6 +25,8 @@ updated_history() {
 #
 # If a service was removed here, which leaves SERVICE.ended, it also prints a line such as `earlier prod-4f2a 9c1e 41c9e07` (the
 # cluster, goal and commit) for every deployment. With these, the executor recognizes a checkout that has deployed that cluster.
+#
+# Keep the name: a SERVICE.facts of mesosc 0.6 to 0.11 ends with code that prints a refusal unless this function exists.
 list_history() {
   local file
   ! compgen -G '*.ended' >/dev/null ||
@@ -33,16 +35,4 @@ list_history() {
     # shellcheck disable=SC2016 # For sed, $ is the last line.
     if [ -e "$file" ] && [[ $file != *.part ]]; then sed -n '/^1 [^ ]* [^ ]* undone /!h; ${g; s/^./history &/p;}' "$file"; fi
   done
-}
-
-# Prints code for the end of SERVICE.facts, the shell variables that a rollout stores. The playbooks of 0.3 to 0.5 don't read the
-# history, but they execute that file before they change a service. They have no `list_history`, so this code makes them stop and
-# release their lock. `look` is the calling function in 0.3 and 0.4, which only accept a refusal about the inventory, and `gather`
-# is the one in 0.5.
-older_version_guard() {
-  # shellcheck disable=SC2016 # It runs later.
-  echo 'declare -F list_history >/dev/null || case " ${FUNCNAME[*]-} " in
-  *" look "*) echo "inventory requires-newer-mesosc" ;;
-  *" gather "*) echo "problem a newer mesosc has deployed this host. Upgrade mesosc." ;;
-esac'
 }

@@ -61,12 +61,6 @@ VARIABLES = {
 }
 PUBLIC = tuple(name for name, variable in VARIABLES.items() if variable.kind != "internal")
 
-UNPREFIXED = ("adopt", "gone", "install", "pause", "restart", "tries", "unchecked", "unlock", "unsafe")
-"""These variables also work without the prefix.
-
-Other playbooks use the same names, so a value of a different type is ignored.
-"""
-
 
 def nearest(name: str) -> str | None:
     return next(iter(get_close_matches(name.lower(), PUBLIC, 1, 0.7)), None)
@@ -94,7 +88,7 @@ class Options:
         self._variable, self._sync_seconds = variable, sync_seconds
 
     def names(self, name: str) -> tuple[str, ...]:
-        return self._read(name, (), _names, "names separated by commas, or a list", _split)
+        return self._read(name, (), _names, "names separated by commas, or a list")
 
     def flag(self, name: str) -> bool:
         return self._read(name, False, _flag, "true or false")
@@ -116,25 +110,12 @@ class Options:
         nothing: dict[str, str] = {}
         return self._read("install", nothing, _commands, "a command for each service").get(service, "")
 
-    def _read(
-        self,
-        name: str,
-        default: Value,
-        parse: Callable[[object], Value],
-        expected: str,
-        parse_unprefixed: Callable[[object], Value] | None = None,
-    ) -> Value:
+    def _read(self, name: str, default: Value, parse: Callable[[object], Value], expected: str) -> Value:
         try:
             value = self._variable(PREFIX + name)
-            if value is not None:
-                return parse(value)
+            return default if value is None else parse(value)
         except ValueError as error:
             raise RolloutError(f"The variable [[variable {name}]] must be {expected}: {error}.") from error
-        try:
-            value = self._variable(name) if name in UNPREFIXED else None
-            return default if value is None else (parse_unprefixed or parse)(value)
-        except ValueError:
-            return default
 
 
 def _split(value: object) -> tuple[str, ...]:

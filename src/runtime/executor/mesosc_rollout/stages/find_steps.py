@@ -119,7 +119,6 @@ def _check_variables(run: Run) -> None:
     """Rejects a variable if none of its names applies to this cluster, because it would silently have no effect.
 
     For example, `restart=zookeper` is rejected, but `restart=zookeper,zookeeper` passes.
-    Variables without the prefix may belong to another playbook.
     """
     plan = run.plan
     members = [(host, group.service) for group in plan.groups if group.voters for host in group.members]
@@ -132,7 +131,7 @@ def _check_variables(run: Run) -> None:
         "start_empty": [group.role for group in plan.groups if group.voters],
     }
     for variable, names in known.items():
-        given = run.options.names(variable) if run.controller.variable(f"mesosc_{variable}") is not None else ()
+        given = run.options.names(variable)
         if given and not any(name in names for name in given):
             # `resync` accepts HOST and HOST:SERVICE. The message only lists the choices in the form that the operator has used.
             choices = listed(dict.fromkeys(name for name in names if (":" in name) == (":" in given[0]))) or "nothing"

@@ -297,13 +297,13 @@ test("prints events that match the schema", async () => {
 
 test("uses or reports every variable in group_vars and host_vars", async () => {
   const { messages, starts } = await project({
-    "out/group_vars/all.yml": `{ mesosc_install: { zookeeper: hunter2 }, mesosc_tries: 5, tries: 6, pause: 7, restart: true,
+    "out/group_vars/all.yml": `{ mesosc_install: { zookeeper: hunter2 }, mesosc_tries: 5, tries: 6, mesosc_pause: 7, restart: zookeeper,
       mesosc_gone: "{{ x }}", mesosc_down: [a, b], other: 1 }`,
     "out/group_vars/zookeeper/vault": "$ANSIBLE_VAULT;1.1;AES256\n3133",
     "out/host_vars/z1.yml": "{ ansible_password: hunter2, mesosc_pause: 9 }",
   }).run("apply --yes --set pause=8");
   expect(starts[0]?.variables).toEqual({ "install.zookeeper": "hunter2", tries: "5", pause: "8", down: "a,b" });
-  for (const name of ["restart in", "mesosc_gone in", "vault", "mesosc_pause in", "ansible_password in"])
+  for (const name of ["mesosc_gone in", "vault", "mesosc_pause in", "ansible_password in"])
     expect(messages).toContain(name);
   expect(messages).not.toContain("hunter2");
 });
