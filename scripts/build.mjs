@@ -20,6 +20,8 @@ const shared = {
   bundle: true,
   platform: "node",
   target: "node20",
+  // The package's `main` is a UMD module, whose imports esbuild can't follow.
+  alias: { "jsonc-parser": "jsonc-parser/lib/esm/main.js" },
   // The licenses are in LICENSES.txt.
   legalComments: "none",
   metafile: true,

@@ -5,9 +5,9 @@ import { once } from "node:events";
 import { closeSync, mkdirSync, openSync, rmSync } from "node:fs";
 import { cpus } from "node:os";
 import { join } from "node:path";
+import pLimit from "p-limit";
 import { Command, Option } from "commander";
 import glob from "fast-glob";
-import { Slots } from "../src/support/slots.ts";
 import { isPassed, readResult, summaryOf, type PartResult } from "./helpers/part-results.ts";
 import { parts, releaseCheck, type Part } from "./levels.ts";
 
@@ -118,8 +118,8 @@ async function main(): Promise<number> {
   const setting = `Seed ${seed}, on ${cpus().length} cores of ${cpus()[0]?.model}. To repeat a part: FUZZ=${seed} .ci/full PART`;
   console.log(setting);
   prepare();
-  const slots = new Slots(jobs);
-  const results = await Promise.all(selected.map((part) => slots.run(() => runPart(part, seed, jobs > 1))));
+  const limit = pLimit(jobs);
+  const results = await Promise.all(selected.map((part) => limit(() => runPart(part, seed, jobs > 1))));
   console.log(`\n${summaryOf(results)}\n\n${setting}\nThe reports and the logs are in out/full/.`);
   return results.every(isPassed) ? 0 : 1;
 }

@@ -3,7 +3,7 @@ import { spawn } from "node:child_process";
 import { randomUUID } from "node:crypto";
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
-import { Slots } from "../../src/support/slots.ts";
+import pLimit from "p-limit";
 import type { Lab } from "../../test/e2e/boot/lab.ts";
 import { fillLayer } from "../../test/e2e/boot/layer.ts";
 import { makeNetwork } from "../../test/e2e/boot/node.ts";
@@ -34,8 +34,8 @@ export interface LightHost {
 
 /** Resolves when the hosts accept SSH connections. They run until the lab is closed. */
 export async function startLightHosts(lab: Lab, trees: Trees, hosts: readonly LightHost[]): Promise<void> {
-  const slots = new Slots(8);
-  await Promise.all(hosts.map((host) => slots.run(() => startLightHost(lab, trees, host))));
+  const limit = pLimit(8);
+  await Promise.all(hosts.map((host) => limit(() => startLightHost(lab, trees, host))));
 }
 
 async function startLightHost(lab: Lab, trees: Trees, { name, address, key }: LightHost): Promise<void> {

@@ -23,8 +23,6 @@ if (process.version.startsWith("v20.")) {
  * @returns {string}
  */
 function chooseCache([command = "", ...operands]) {
-  // This argument marks a worker thread of `import`: see read-ahead.ts.
-  if (command === "\0") return "import";
   if (!/^[a-z][a-z-]*$/.test(command) || operands.includes("--help") || operands.includes("-h")) return "help";
   // A daemon's own file, such as a zoo.cfg, also needs the readers.
   const isDaemonFile = (word) => !word.endsWith(".mesos") && existsSync(word) && !statSync(word).isDirectory();

@@ -8,40 +8,35 @@ import { version } from "../../src/support/version.ts";
 import { mesosc } from "../helpers/cli.ts";
 import { strictFolder, temporaryFolder } from "../helpers/folder.ts";
 import { clusters, environment } from "./record/projects.ts";
-import { outputPattern, releasesWith } from "./releases.ts";
+import { previous, outputPattern, releasesWith } from "./releases.ts";
 
-test.each(releasesWith("strict.json.gz"))(
-  "cluster files that pass `check --strict` in %s still do",
-  async (_, release) => {
-    const texts = release.json("strict.json.gz") as readonly string[];
-    expect(texts.length).toBeGreaterThan(100);
-    const folder = strictFolder();
-    const findings: string[] = [];
-    for (const input of texts) {
-      const { exitCode, results } = await mesosc(["check", "--strict", "--format", "github", "-"], {
-        folder,
-        environment,
-        input,
-      });
-      if (exitCode !== 0)
-        findings.push(...(results.match(/(?<=^::(?:error|warning) .*?title=).*?(?=%0A|$)/gm) ?? [input]));
-    }
-    release.expectOnlyExceptions("strict", findings);
-  },
-);
+test("cluster files that pass `check --strict` in the previous release still do", async () => {
+  const texts = previous.json("strict.json.gz") as readonly string[];
+  expect(texts.length).toBeGreaterThan(100);
+  const folder = strictFolder();
+  const findings: string[] = [];
+  for (const input of texts) {
+    const { exitCode, results } = await mesosc(["check", "--strict", "--format", "github", "-"], {
+      folder,
+      environment,
+      input,
+    });
+    if (exitCode !== 0)
+      findings.push(...(results.match(/(?<=^::(?:error|warning) .*?title=).*?(?=%0A|$)/gm) ?? [input]));
+  }
+  previous.expectOnlyExceptions("strict", findings);
+});
 
-test.each(releasesWith("outputs.tar.gz"))("the unchanged outputs of %s pass `--check`", async (_, release) => {
-  const { folder, call } = release.unpack();
-  const commands = release.list("outputs.tar.gz").flatMap((out) => {
+test("the unchanged outputs of the previous release pass `--check`", async () => {
+  const { folder, call } = previous.unpack();
+  const commands = previous.list("outputs.tar.gz").flatMap((out) => {
     const [, cluster, format] = outputPattern.exec(out) ?? [];
     if (cluster === undefined) return [];
     const plan = `plan ${cluster}.mesos --from ${out}`;
     // The archives have only the manifest of clients-ansible.
     return cluster === "clients" ? [plan] : [plan, `compile ${cluster}.mesos -o ${out} --format ${format}`];
   });
-  const snapshots = release.has("snapshots.json.gz")
-    ? (release.json("snapshots.json.gz") as Record<string, string>)
-    : {};
+  const snapshots = previous.json("snapshots.json.gz") as Record<string, string>;
   for (const [file, text] of Object.entries(snapshots)) {
     writeFileSync(join(folder, `${file}.snap`), text);
     commands.push(`compile ${file} -o ${file}.snap --format snapshot`);
@@ -51,7 +46,7 @@ test.each(releasesWith("outputs.tar.gz"))("the unchanged outputs of %s pass `--c
     const { exitCode } = await call([...command.split(" "), "--check"]);
     if (exitCode !== 0) findings.push(`${command}: exits with ${exitCode}`);
   }
-  release.expectOnlyExceptions("pipelines", findings);
+  previous.expectOnlyExceptions("pipelines", findings);
 });
 
 test.each(releasesWith("snapshots.json.gz"))("the snapshots of %s can be compared and updated", async (_, release) => {

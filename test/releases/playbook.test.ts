@@ -1,4 +1,4 @@
-// The playbook and `--set` accept the variables of each release, and the playbook refuses no harmless run.
+// The playbook and `--set` accept the variables of the previous release, and the playbook refuses no harmless run.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
@@ -10,7 +10,7 @@ import { temporaryFolder } from "../helpers/folder.ts";
 import { run } from "../helpers/installed.ts";
 import { lacks } from "../helpers/needs.ts";
 import { good } from "./record/projects.ts";
-import { releasesWith, root } from "./releases.ts";
+import { previous, root } from "./releases.ts";
 
 /** Returns the lines that the code prints. `given` is its input, and `refusal` calls a function of the executor. */
 function python(code: string, given: unknown): readonly string[] {
@@ -29,25 +29,22 @@ def refusal(function, *values):
 }
 
 describe.skipIf(lacks("python3"))("the playbook", () => {
-  test.each(releasesWith("variables.json"))(
-    "accepts the variables of %s, and similar ones of the user",
-    (_, release) => {
-      const { playbook, set } = release.json("variables.json") as Readonly<Record<"playbook" | "set", string[]>>;
-      expect(playbook.length).toBeGreaterThan(0);
-      const code = `from mesosc_rollout.base.options import PREFIX, UNPREFIXED, VARIABLES, check_names
+  test("accepts the variables of the previous release, and similar ones of the user", () => {
+    const { playbook, set } = previous.json("variables.json") as Readonly<Record<"playbook" | "set", string[]>>;
+    expect(playbook.length).toBeGreaterThan(0);
+    const code = `from mesosc_rollout.base.options import PREFIX, VARIABLES, check_names
 for name in given:
     short = name.removeprefix(PREFIX)
-    if short not in (UNPREFIXED if short == name else VARIABLES): print(name, "is ignored")
+    if short == name or short not in VARIABLES: print(name, "is ignored")
     for own in (f"{PREFIX}{short}s", f"{PREFIX}{short[:-1]}", f"{PREFIX}{short.upper()}", f"{PREFIX}my_{short}"):
         if refusal(check_names, [own]): print(own, "is refused")`;
-      const { checked } = analysisOf(good);
-      const refused = set.filter((name) => !tryTo(() => checked && variablesOf([`${name}=1`], checked)));
-      release.expectOnlyExceptions("variables", [
-        ...python(code, playbook),
-        ...refused.map((name) => `--set ${name} is refused`),
-      ]);
-    },
-  );
+    const { checked } = analysisOf(good);
+    const refused = set.filter((name) => !tryTo(() => checked && variablesOf([`${name}=1`], checked)));
+    previous.expectOnlyExceptions("variables", [
+      ...python(code, playbook),
+      ...refused.map((name) => `--set ${name} is refused`),
+    ]);
+  });
 
   const cluster = `\uFEFF# Größe
 cluster c {os=debian12}

@@ -3,6 +3,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { expect } from "vitest";
+import { version as currentVersion } from "../../src/support/version.ts";
 import { mesosc, type Outcome } from "../helpers/cli.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
 import { run } from "../helpers/installed.ts";
@@ -57,7 +58,9 @@ export class Release {
 
   /** Fails for a finding without an exception, and for an exception without a finding. */
   expectOnlyExceptions(rule: Rule, findings: readonly string[]): void {
-    const listed = exceptions.filter((each) => each.rule === rule && each.versions.includes(this.version));
+    const listed = exceptions.filter(
+      (each) => each.rule === rule && (each.versions ?? [previous.version]).includes(this.version),
+    );
     const patterns = listed.flatMap((each) => each.findings);
     const matches = (finding: string, pattern: string | RegExp): boolean =>
       typeof pattern === "string" ? finding === pattern : pattern.test(finding);
@@ -87,6 +90,9 @@ export const releases: readonly Release[] = readdirSync(join(root, "fixtures/rel
 export function releasesWith(artifact: string): readonly (readonly [string, Release])[] {
   return releases.filter((each) => each.has(artifact)).map((each) => [each.version, each]);
 }
+
+/** Interfaces are compared with this release only. Stored data is tested for all of them. */
+export const previous = releases.findLast((each) => each.version !== currentVersion) as Release;
 
 export function releaseOf(version: string): Release {
   const found = releases.find((each) => each.version === version);

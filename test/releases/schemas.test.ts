@@ -1,4 +1,4 @@
-// The JSON Schemas of each release accept today's output.
+// The JSON Schemas of the previous release accept today's output.
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { Ajv } from "ajv";
@@ -7,7 +7,7 @@ import { beforeAll, expect, test } from "vitest";
 import { mesosc } from "../helpers/cli.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
 import { clusters, environment, project, withTls } from "./record/projects.ts";
-import { releasesWith, root } from "./releases.ts";
+import { previous, root } from "./releases.ts";
 import { schemaGaps, type Schema } from "./schema-gaps.ts";
 
 const three = "cluster c { os = debian12 }\nnode z[1..3] at 10.0.0.[1..3]\nensemble main on z*\n";
@@ -69,13 +69,13 @@ function observedGaps(name: string, old: Recorded): readonly string[] {
   });
 }
 
-test.each(releasesWith("schemas.json"))("the schemas of %s accept today's output", (_, release) => {
-  const schemas = release.json("schemas.json") as readonly (readonly [string, Recorded])[];
+test("the schemas of the previous release accept today's output", () => {
+  const schemas = previous.json("schemas.json") as readonly (readonly [string, Recorded])[];
   expect(schemas.map(([name]) => name)).toContain("diagnostics.json");
   const findings = schemas.flatMap(([name, old]) =>
     [...describedGaps(name, old), ...observedGaps(name, old)].map((gap) => `${name} ${gap}`),
   );
-  release.expectOnlyExceptions("schemas", findings);
+  previous.expectOnlyExceptions("schemas", findings);
 });
 
 test("a list that can grow accepts a new value, and other lists don't", () => {

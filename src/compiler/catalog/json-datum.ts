@@ -1,5 +1,5 @@
 // Parses a JSON string into the datum that the equivalent literal would produce, with a span for each part.
-import { JsonError, locateJson, type JsonNode } from "../../support/json.ts";
+import { JsonError, locateJson, type JsonNode } from "../../support/locate-json.ts";
 import { maxJsonDepth } from "../../support/limits.ts";
 import { partSpan, type Datum } from "./datum.ts";
 

@@ -1,30 +1,40 @@
 // Finds the known name that is most similar to a misspelled one.
+import leven from "leven";
 
-const edit = 10;
-/** `offer-timeout` for `offer_timeout`, `ticktime` for `tickTime`: only case and separators differ. */
-const spelling = 1;
-const separator = 2;
 /** Longer names get no suggestion, because comparing two names takes time proportional to the product of their lengths. */
 const maxLength = 200;
 
 /**
- * The most similar of the known names, or undefined if none is similar enough. The distance is Damerau-Levenshtein
- * (insert, delete, replace, swap neighbors), with a low weight for case, `-` and `_`. Up to a third of the letters can
- * differ.
+ * The most similar of the known names, or undefined if none is similar enough. Up to a third of the letters can differ. Case, `-`
+ * and `_` only decide between names with equally many typos, so `offer-timeout` and `ticktime` always find their option.
  */
 export function nearest(name: string, known: Iterable<string>): string | undefined {
+  const written = withoutStyle(name);
+  let limit = Math.floor(name.length / 3);
   let best: string | undefined;
-  let limit = Math.floor(name.length / 3) * edit + (edit - 1);
   for (const candidate of known) {
     if (candidate === name) return candidate;
     if (name.length > maxLength) continue;
-    const found = distance(name, candidate, limit);
-    if (found <= limit) {
-      best = candidate;
-      limit = found - 1;
-    }
+    const typos = countTypos(written, withoutStyle(candidate), limit);
+    if (typos > limit) continue;
+    if (best === undefined || typos < limit || leven(name, candidate) < leven(name, best)) best = candidate;
+    limit = typos;
   }
   return best;
+}
+
+function withoutStyle(name: string): string {
+  return name.toLowerCase().replaceAll(/[-_]/g, "");
+}
+
+/** The edit distance, or any number above `limit`. Two swapped neighbors, as in `inti` for `init`, are one typo instead of two. */
+function countTypos(written: string, meant: string, limit: number): number {
+  if (Math.abs(written.length - meant.length) > limit) return Infinity;
+  const edits = leven(written, meant, { maxDistance: limit + 2 });
+  if (edits !== 2) return edits;
+  const at = [...written].findIndex((letter, index) => letter !== meant[index]);
+  const swapped = written.slice(0, at) + written.charAt(at + 1) + written.charAt(at) + written.slice(at + 2);
+  return swapped === meant ? 1 : 2;
 }
 
 /** Like `nearest`, but a name with a different number is a different host: `zk4` isn't a misspelled `zk1`. */
@@ -46,9 +56,7 @@ export function mistyped(name: string, known: readonly string[]): string | undef
   const plain = (text: string): string => text.toLowerCase().replaceAll(/[^a-z\d]/g, "");
   const written = plain(name);
   const isTypo = (meant: string): boolean =>
-    Math.abs(written.length - meant.length) <= 1 &&
-    (written.length > 5 || written.length !== meant.length) &&
-    distance(written, meant, edit) <= edit;
+    (written.length > 5 || written.length !== meant.length) && countTypos(written, meant, 1) <= 1;
   return known.find((each) => plain(each) === written) ?? known.find((each) => isTypo(plain(each)));
 }
 
@@ -85,55 +93,4 @@ function abbreviates(short: string, word: string): boolean {
   const letters = word.replaceAll("ct", "cxt");
   let found = -1;
   return !/.[aeiou]/.test(short) && [...short].every((letter) => (found = letters.indexOf(letter, found + 1)) >= 0);
-}
-
-/**
- * The weighted distance, or `limit + 1` if it is greater than `limit`. Optimal string alignment, which only needs the last three
- * rows of the matrix.
- */
-function distance(whole: string, other: string, limit: number): number {
-  // Each additional letter costs at least as much as a separator, so the lengths alone rule out most names.
-  if (limit < 0 || Math.abs(whole.length - other.length) * separator > limit) return limit + 1;
-  let start = 0;
-  while (start < whole.length && whole[start] === other[start]) start++;
-  const [from, to] = [whole.slice(start), other.slice(start)];
-  let before: number[] = [];
-  let previous: number[] = [0];
-  for (let column = 0; column < to.length; column++) previous.push((previous[column] ?? 0) + insertion(to[column]));
-  let leastBefore = 0;
-  for (let row = 1; row <= from.length; row++) {
-    const left = from[row - 1];
-    const current = [(previous[0] ?? 0) + insertion(left)];
-    let least = current[0] ?? 0;
-    for (let column = 1; column <= to.length; column++) {
-      const right = to[column - 1];
-      let cost = Math.min(
-        (previous[column - 1] ?? 0) + replacement(left, right),
-        (previous[column] ?? 0) + insertion(left),
-        (current[column - 1] ?? 0) + insertion(right),
-      );
-      if (row > 1 && column > 1 && left === to[column - 2] && right === from[row - 2]) {
-        cost = Math.min(cost, (before[column - 2] ?? 0) + edit);
-      }
-      current.push(cost);
-      least = Math.min(least, cost);
-    }
-    // A swap refers to the row before the last, so only two consecutive rows above the limit end the search.
-    if (least > limit && leastBefore > limit) return limit + 1;
-    leastBefore = least;
-    before = previous;
-    previous = current;
-  }
-  return previous[to.length] ?? limit + 1;
-}
-
-function insertion(letter: string | undefined): number {
-  return letter === "-" || letter === "_" ? separator : edit;
-}
-
-function replacement(left: string | undefined, right: string | undefined): number {
-  if (left === right) return 0;
-  if (left === undefined || right === undefined) return edit;
-  if (left.toLowerCase() === right.toLowerCase()) return spelling;
-  return insertion(left) === separator && insertion(right) === separator ? spelling : edit;
 }

@@ -1,4 +1,5 @@
 // Reads and validates a mesosc.json.
+import { exceededGlobLimit } from "../../support/glob-limits.ts";
 import { diagnose, type Code, type Severity } from "../diagnostics/code.ts";
 import { nearest } from "../diagnostics/nearest.ts";
 import { didYouMean } from "../diagnostics/wording.ts";
@@ -32,9 +33,20 @@ export function readSettings(source: Source, codes: Codes): Settings {
       diagnostics.push(diagnose(settingsInvalid, spanAt(json, ["severities", code], error.part), error));
     } else if (isSeverity(severity)) severities.set(code, severity);
   }
-  const exclude = entriesOf(json, "exclude").flatMap(([, glob]) =>
-    typeof glob === "string" && glob !== "" ? glob : [],
-  );
+  const exclude: string[] = [];
+  for (const [index, glob] of entriesOf(json, "exclude")) {
+    if (typeof glob !== "string" || glob === "") continue;
+    const limit = exceededGlobLimit(glob);
+    if (limit === undefined) exclude.push(glob);
+    else {
+      const words = {
+        problem: `the glob has more than ${limit}`,
+        label: "exceeds the limit",
+        help: "simplify the glob",
+      };
+      diagnostics.push(diagnose(settingsInvalid, spanAt(json, ["exclude", Number(index)]), words));
+    }
+  }
   return { severities, exclude, diagnostics };
 }
 

@@ -23,6 +23,7 @@ import {
   type Token,
 } from "../../../grammar/tokens.ts";
 import { diagnose, type Diagnostic } from "../diagnostics/code.ts";
+import { isUnmarkedUtf16 } from "../text/decode.ts";
 import { position } from "../text/line-column.ts";
 import { partOf, type Source, type Span } from "../text/source.ts";
 import { syntaxError } from "./codes.ts";
@@ -158,12 +159,9 @@ function invalidCharacters(source: Source): readonly Span[] {
   return spans;
 }
 
-// UTF-16 that was decoded as UTF-8: an optional byte order mark, then a NUL before or after each ASCII character.
-const utf16 = /^(?:\ufffd\ufffd)?(?:(?:[\t\n\r -~]\0){4}|(?:\0[\t\n\r -~]){4})/;
-
 /** Text in an older encoding, such as Windows-1252, has invalid letters, but no control characters. */
 function whyUnreadable(text: string): problems.Problem {
-  if (utf16.test(text)) return problems.utf16;
+  if (isUnmarkedUtf16(text)) return problems.utf16;
   return /[\0-\x08\x0e-\x19]/.test(text) ? problems.notText : problems.otherEncoding;
 }
 

@@ -1,5 +1,5 @@
 // Parses JSON with source positions, so that errors in a target or in mesosc.json point to the right place.
-import { JsonError, locateJson, type JsonNode } from "../../support/json.ts";
+import { JsonError, locateJson, type JsonNode } from "../../support/locate-json.ts";
 import { maxJsonFileDepth, maxValueSize } from "../../support/limits.ts";
 import type { Source, Span } from "../text/source.ts";
 import { conflictIn } from "../text/decode.ts";

@@ -1,4 +1,5 @@
 // Decodes UTF-8 and UTF-16, and removes artifacts of editors and copy-paste, such as CRLF and invisible characters.
+import { getBOMEncoding } from "@exodus/bytes/encoding-lite.js";
 import { invisible } from "../../../grammar/scan.ts";
 import { codePointName } from "./look-alikes.ts";
 
@@ -6,19 +7,14 @@ const mark = "\uFEFF";
 
 /** Decodes a file and keeps its byte order mark, if any. Invalid bytes become U+FFFD. */
 export function decodeText(bytes: Uint8Array): string {
-  return new TextDecoder(encodingOf(bytes), { ignoreBOM: true }).decode(bytes);
-}
-
-export function encodingOf([first, second]: Uint8Array): string {
-  if (first === 0xff && second === 0xfe) return "utf-16le";
-  return first === 0xfe && second === 0xff ? "utf-16be" : "utf-8";
+  return new TextDecoder(getBOMEncoding(bytes) ?? "utf-8", { ignoreBOM: true }).decode(bytes);
 }
 
 /** Encodes a string that has no byte order mark, with the encoding and the mark of a file's earlier content. */
 export function encodeLike(original: Uint8Array, text: string): Uint8Array {
-  const marked = decodeText(original.subarray(0, 3)).startsWith(mark) ? mark + text : text;
-  const encoding = encodingOf(original);
-  if (encoding === "utf-8") return new TextEncoder().encode(marked);
+  const encoding = getBOMEncoding(original);
+  const marked = encoding === null ? text : mark + text;
+  if (encoding === null || encoding === "utf-8") return new TextEncoder().encode(marked);
   const view = new DataView(new ArrayBuffer(2 * marked.length));
   for (let at = 0; at < marked.length; at++) view.setUint16(2 * at, marked.charCodeAt(at), encoding === "utf-16le");
   return new Uint8Array(view.buffer);
@@ -54,6 +50,11 @@ export const conflictMarker = /^(?:<{7,}|\|{7,}|>{7,})(?: .*)?$|^={7,}$/gm;
 export function conflictIn(text: string): number | undefined {
   const start = text.search(/^<{7,}(?: |$)/m);
   return start >= 0 && /^>{7,}(?: |$)/m.test(text.slice(start)) ? start : undefined;
+}
+
+/** Whether the string starts like UTF-16 that was decoded as UTF-8, with a NUL before or after each ASCII character. */
+export function isUnmarkedUtf16(text: string): boolean {
+  return /^(?:\ufffd\ufffd)?(?:(?:[\t\n\r -~]\0){2}|(?:\0[\t\n\r -~]){2})/.test(text);
 }
 
 /** Whether the string was decoded without errors. */

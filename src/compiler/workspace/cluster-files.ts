@@ -1,7 +1,8 @@
 // Finds cluster files, the files that they include or refer to, and mesosc.json.
 import { basename, dirname, join, relative, resolve } from "node:path";
 import type { Disk } from "../../support/disk.ts";
-import { maxAlternatives, maxFiles, maxWildcards } from "../../support/limits.ts";
+import { exceededGlobLimit } from "../../support/glob-limits.ts";
+import { maxFiles } from "../../support/limits.ts";
 import type { FindFiles, FoundFile } from "../link/includes.ts";
 import { isManifest, type SettingsFile } from "../settings/settings.ts";
 import { withUnixLines } from "../text/decode.ts";
@@ -39,7 +40,7 @@ export function findOnDisk(disk: Disk, main: FoundFile, folder: string): FindFil
     if (pattern.includes("**") && dirname(resolve(base, pattern.replace(/[*?[{!].*/s, "x"))) === resolve("/")) {
       return { reason: "`**` would search the whole disk; start the path with a directory" };
     }
-    const excess = exceededLimit(pattern);
+    const excess = exceededGlobLimit(pattern);
     if (excess !== undefined) return { reason: `the glob has more than ${excess}` };
     // Names the match of a glob that can't be read, such as a broken link.
     let match = "";
@@ -171,16 +172,3 @@ const reasons = new Map([
   ["EISDIR", "it is a directory"],
   ["ELOOP", "its symbolic links form a loop"],
 ]);
-
-/**
- * The limit that a glob exceeds. Each wildcard multiplies the search time, and braces multiply the number of searches.
- */
-function exceededLimit(glob: string): string | undefined {
-  if ((glob.match(/\*+|[{(]/g) ?? []).length > maxWildcards) return `${maxWildcards} stars and groups`;
-  let alternatives = 1;
-  for (const [, content = ""] of glob.matchAll(/\{([^{}]*)\}/g)) {
-    const range = /^(-?\d+)\.\.(-?\d+)/.exec(content);
-    alternatives *= range === null ? content.split(",").length : Math.abs(Number(range[2]) - Number(range[1])) + 1;
-  }
-  return alternatives > maxAlternatives ? `${maxAlternatives.toLocaleString("en-US")} alternatives` : undefined;
-}

@@ -14,7 +14,7 @@ import { homedir } from "node:os";
 import type { Disk, Entry } from "../../support/disk.ts";
 import { maxFileSize } from "../../support/limits.ts";
 import { readPem } from "../../support/pem.ts";
-import { decodeText, isText, withoutMark } from "../text/decode.ts";
+import { decodeText, withoutMark } from "../text/decode.ts";
 import { globFiles, listClusterFiles, whyNotClusterFile } from "./glob.ts";
 import { tryTo } from "../../support/try-to.ts";
 
@@ -28,8 +28,7 @@ export function openText(path: string): { readonly text: string; readonly mode: 
     // A file with size 0 can be a pipe.
     const isRead = size > 0 && readSync(descriptor, whole, 0, size, 0) === size;
     const bytes = isRead ? whole.subarray(0, size) : readFileSync(descriptor);
-    const text = bytes.toString("utf8");
-    return { text: isText(text) ? text : decodeText(bytes), mode };
+    return { text: decodeText(bytes), mode };
   } finally {
     closeSync(descriptor);
   }

@@ -1,5 +1,7 @@
 // Lists a tar file by its headers, without reading the contents.
-// Formats: https://www.gnu.org/software/tar/manual/html_node/Standard.html
+import { once } from "node:events";
+import { setImmediate } from "node:timers/promises";
+import { extract, type Header } from "tar-stream";
 
 /** Returns fewer bytes only at the end of the file. */
 export type ReadAt = (position: number, length: number) => Promise<Buffer>;
@@ -18,73 +20,44 @@ export class TarError extends Error {
 
 export const blockSize = 512;
 
-/** In bytes. macOS stores extended attributes in these headers. */
-const maxExtensionSize = 2 ** 24;
+/** In bytes, for all headers of one entry. macOS stores extended attributes in them. */
+const maxHeaderSize = 2 ** 24;
 
 export function padded(size: number): number {
   return Math.ceil(size / blockSize) * blockSize;
 }
 
 export function isTarHeader(block: Buffer): boolean {
-  const sum = block.reduce((total, byte, index) => total + (index >= 148 && index < 156 ? 32 : byte), 0);
-  return block.length === blockSize && text(block, 257, 5) === "ustar" && number(block, 148, 8) === sum;
+  return block.length === blockSize && block.toString("latin1", 257, 262) === "ustar";
 }
 
 /** Like tar, ignores everything after the end mark. Throws `TarError`, whose message can follow "it". */
 export async function* tarEntries(read: ReadAt): AsyncGenerator<TarEntry> {
-  let extended = new Map<string, string>();
-  for (let position = 0; ;) {
-    const header = await read(position, blockSize);
-    if (header.every((byte) => byte === 0)) return;
-    if (!isTarHeader(header)) throw new TarError(header.length < blockSize ? "is truncated" : "can't be read");
-    const flag = text(header, 156, 1);
-    const isExtension = /[xgLK]/.test(flag);
-    const size = Number((isExtension ? undefined : extended.get("size")) ?? number(header, 124, 12));
-    if (!Number.isSafeInteger(size) || size < 0 || (isExtension && size > maxExtensionSize))
-      throw new TarError("can't be read");
-    position += blockSize;
-    if (flag === "x") extended = new Map([...extended, ...paxRecords(await read(position, size))]);
-    if (flag === "L") extended.set("path", text(await read(position, size), 0, size));
-    if (!isExtension) {
-      const name = extended.get("path") ?? nameIn(header);
-      yield { name, type: typeOf(flag, name), position, size };
-      extended = new Map();
-    }
-    position += padded(size);
-    if ((await read(position - 1, 1)).length === 0) throw new TarError("is truncated");
+  for (let start = 0; (await read(start, blockSize)).some((byte) => byte !== 0);) {
+    const entry = await entryAt(read, start);
+    yield entry;
+    start = entry.position + padded(entry.size);
+    if ((await read(start - 1, 1)).length === 0) throw new TarError("is truncated");
   }
 }
 
-function typeOf(flag: string, name: string): TarEntry["type"] {
-  if (flag === "5") return "directory";
-  if (flag !== "0" && flag !== "") return "other";
-  return name.endsWith("/") ? "directory" : "file";
-}
-
-/** GNU's own format has times in place of the prefix. */
-function nameIn(header: Buffer): string {
-  const prefix = text(header, 257, 6) === "ustar" ? text(header, 345, 155) : "";
-  return (prefix === "" ? "" : `${prefix}/`) + text(header, 0, 100);
-}
-
-/** Each record is `LENGTH KEY=VALUE\n`, and a value can be binary. */
-function* paxRecords(records: Buffer): Generator<readonly [string, string]> {
-  for (let start = 0; start < records.length;) {
-    const length = Number.parseInt(text(records, start, 20), 10);
-    if (!(length > 0)) throw new TarError("can't be read");
-    const [, key, value = ""] = /^\d+ (path|size)=(.*)\n$/s.exec(text(records, start, length)) ?? [];
-    if (key !== undefined) yield [key, value];
-    start += length;
+/** tar-stream can't skip the contents, so each entry gets its own parser, which only receives the blocks of its headers. */
+async function entryAt(read: ReadAt, start: number): Promise<TarEntry> {
+  const parser = extract();
+  const parsed = once(parser, "entry").then(
+    ([header]) => header as Header,
+    () => "invalid" as const,
+  );
+  for (let position = start; position - start < maxHeaderSize; position += blockSize) {
+    const block = await read(position, blockSize);
+    if (block.length < blockSize) throw new TarError("is truncated");
+    parser.write(block);
+    const header = await Promise.race([parsed, setImmediate()]);
+    if (header === undefined) continue;
+    if (header === "invalid" || !Number.isSafeInteger(header.size)) break;
+    const { name, type, size } = header;
+    const kind = type === "file" || type === "directory" ? type : "other";
+    return { name, type: kind, position: position + blockSize, size: kind === "directory" ? 0 : size };
   }
-}
-
-function text(bytes: Buffer, start: number, length: number): string {
-  const field = bytes.subarray(start, start + length);
-  return field.subarray(0, field.includes(0) ? field.indexOf(0) : undefined).toString();
-}
-
-/** Octal, or binary from 8 GB on. */
-function number(header: Buffer, start: number, length: number): number {
-  if (header[start] !== 0x80) return Number.parseInt(text(header, start, length), 8);
-  return header.subarray(start + 1, start + length).reduce((total, byte) => total * 256 + byte, 0);
+  throw new TarError("can't be read");
 }

@@ -33,15 +33,3 @@ export const variableDefaults: ReadonlyMap<string, number> = new Map([
   ["run_timeout", 3600],
   ["tries", 300],
 ]);
-
-export const unprefixedVariables: readonly string[] = [
-  "adopt",
-  "gone",
-  "install",
-  "pause",
-  "restart",
-  "tries",
-  "unchecked",
-  "unlock",
-  "unsafe",
-];

@@ -1,6 +1,7 @@
 // Runs the collector and the probes on hosts through `ssh`, for `import --ssh` and `status --ssh`.
 //
 // The collector is a shell script that prints an archive of a host's configuration files and processes.
+import pLimit from "p-limit";
 import { escapeControls } from "../../compiler/diagnostics/escape-controls.ts";
 import { pluralize } from "../../compiler/diagnostics/wording.ts";
 import { joinNames } from "../../compiler/link/names/collapse-ranges.ts";
@@ -19,7 +20,6 @@ import { collectorRequest } from "../status/probe/presented-certificates.ts";
 import { readHosts, type CollectedHosts } from "../status/hosts/read-hosts.ts";
 import { readArchiveBytes } from "../../readers/hosts/stores/read-archive.ts";
 import { groupBy } from "../../support/group-by.ts";
-import { Slots } from "../../support/slots.ts";
 import { UsageError, type CliContext } from "../../compiler/cli-context.ts";
 import type { SshSettings } from "./settings.ts";
 import type { Sessions } from "./sessions.ts";
@@ -104,11 +104,11 @@ export async function collectNodes(
  * It sends one request at a time, because a second one would need another login.
  */
 export function relayTo(node: Node, sessions: Sessions, { deadline }: SshSettings): Relay {
-  const turns = new Slots(1);
+  const limit = pLimit(1);
   const host = { name: node.name, destination: destinationOf(node) };
   return (code, seconds) => {
     const input = [Buffer.from(`{\n${hostScript("relay")}\n${code}} </dev/null\n`)];
-    return turns.run(() => sessions.run({ ...host, input, seconds: deadline + seconds }));
+    return limit(() => sessions.run({ ...host, input, seconds: deadline + seconds }));
   };
 }
 

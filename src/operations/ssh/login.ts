@@ -1,9 +1,9 @@
 // Starts a shell on a host through the operator's own `ssh`, so that their keys, agent and jump hosts apply.
 import type { Writable } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
+import pLimit, { type LimitFunction } from "p-limit";
 import { escapeControls } from "../../compiler/diagnostics/escape-controls.ts";
 import { memoize } from "../../support/memoize.ts";
-import { Slots } from "../../support/slots.ts";
 import type { CliContext } from "../../compiler/cli-context.ts";
 import { checkHost, loginFailure, type LoginFailure } from "./failure.ts";
 import { passwordVariable, type SshSettings } from "./settings.ts";
@@ -31,14 +31,14 @@ export const startMarker = "mesosc: start of output";
 
 /** The logins to one host, or through one proxy. */
 interface Queue {
-  readonly slots: Slots;
+  readonly limit: LimitFunction;
   refusal?: LoginFailure;
 }
 
 const queuesOf = memoize((_: SshSettings) => new Map<string, Queue>());
 
 function queueFor(key: string, settings: SshSettings): Queue {
-  const queue = queuesOf(settings).get(key) ?? { slots: new Slots(1) };
+  const queue = queuesOf(settings).get(key) ?? { limit: pLimit(1) };
   queuesOf(settings).set(key, queue);
   return queue;
 }
@@ -95,7 +95,7 @@ async function logInThrough(
       await sleep(delay * (1 + Math.random()));
     }
   };
-  const ssh = await (route.mayPrompt ? queueFor("terminal", settings).slots.run(connect) : inTurn(proxy, connect));
+  const ssh = await (route.mayPrompt ? queueFor("terminal", settings).limit(connect) : inTurn(proxy, connect));
   if ("reason" in ssh || !answersSudo) return ssh;
 
   const failure = await answerSudo(ssh, name, settings, cli);
@@ -109,13 +109,15 @@ async function logInThrough(
 }
 
 /** The first login runs alone, so that a jump host that rejects the operator does so only once. */
-function inTurn<Result>({ slots }: Queue, connect: () => Promise<Result>): Promise<Result> {
-  return slots.run(async (release) => {
-    const timer = setTimeout(release, patience);
-    const result = await connect().finally(() => clearTimeout(timer));
-    slots.resize(simultaneousLogins);
-    return result;
+async function inTurn<Result>({ limit }: Queue, connect: () => Promise<Result>): Promise<Result> {
+  const { pending } = await limit(async () => {
+    const connection = connect();
+    await Promise.race([connection, sleep(patience, undefined, { ref: false })]);
+    return { pending: connection };
   });
+  const result = await pending;
+  limit.concurrency = simultaneousLogins;
+  return result;
 }
 
 function failureOf({ hasTimedOut, stderr }: SshProcess, route: Route, seconds: number): LoginFailure {

@@ -2,8 +2,8 @@
 import { randomUUID } from "node:crypto";
 import { createReadStream, statSync } from "node:fs";
 import type { Writable } from "node:stream";
+import pLimit from "p-limit";
 import { maxArchiveSize } from "../../support/limits.ts";
-import { Slots } from "../../support/slots.ts";
 import type { CliContext } from "../../compiler/cli-context.ts";
 import { endOfInput, InputEncoder, type InputPart } from "./session-input.ts";
 import { checkHost, lastLine, lostConnection, type Failure } from "./failure.ts";
@@ -130,7 +130,7 @@ interface Call {
 /** Connects on demand. At most `settings.parallel` commands run at once; the others wait. */
 export function openSessions(settings: SshSettings, cli: CliContext): Sessions {
   const token = randomUUID();
-  const slots = new Slots(settings.parallel);
+  const limit = pLimit(settings.parallel);
   const idle = new Set<Session>();
   const busy = new Set<Session>();
   const closed: Failure = { reason: "the connection was closed", help: undefined };
@@ -187,7 +187,7 @@ export function openSessions(settings: SshSettings, cli: CliContext): Sessions {
 
   return {
     run: (request) =>
-      slots.run(async () => {
+      limit(async () => {
         const reply = await call(request, ({ encoder }) => {
           const bytes = encoder.encode(request.input);
           return { name: "run", size: bytes.length, send: (input) => void input.write(bytes) };
@@ -196,7 +196,7 @@ export function openSessions(settings: SshSettings, cli: CliContext): Sessions {
         return "reason" in result ? remoteFailure(request, result) : result;
       }),
     upload: (request) =>
-      slots.run(async () => {
+      limit(async () => {
         const { size } = statSync(request.file);
         const send = (input: Writable): void => sendFile(request.file, size, input);
         const reply = await call(request, () => ({ name: "upload", size, send }));

@@ -1,6 +1,6 @@
 // Starts the remote shell through sudo, and answers its password prompt.
+import pLimit, { type LimitFunction } from "p-limit";
 import { memoize } from "../../support/memoize.ts";
-import { Slots } from "../../support/slots.ts";
 import { UsageError, type CliContext } from "../../compiler/cli-context.ts";
 import { sudoDenial, type LoginFailure } from "./failure.ts";
 import { passwordVariable, type SshSettings } from "./settings.ts";
@@ -17,10 +17,10 @@ interface Password {
   /** Set if the first host didn't accept the password. */
   failure?: LoginFailure;
   /** One host at a time, until one has accepted the password. */
-  readonly attempts: Slots;
+  readonly attempts: LimitFunction;
 }
 
-const passwordOf = memoize((_: SshSettings): Password => ({ isAccepted: false, attempts: new Slots(1) }));
+const passwordOf = memoize((_: SshSettings): Password => ({ isAccepted: false, attempts: pLimit(1) }));
 
 /** The password that a host has accepted during this command. Throws `UsageError` if it was rejected. */
 export async function acceptedPassword(settings: SshSettings): Promise<string | undefined> {
@@ -69,7 +69,7 @@ export async function answerSudo(
     return !ssh.hasPrinted(granted) && ssh.stderr.includes(prompt);
   };
   ssh.setDeadline("none");
-  return password.attempts.run(async () => {
+  return password.attempts(async () => {
     if (password.failure !== undefined) return password.failure;
     if (!(await promptsAfter(""))) return undefined;
     password.text ??= Promise.resolve(given || (cli.askSecret?.(`sudo password for ${name}: `) ?? ""));
@@ -82,7 +82,7 @@ export async function answerSudo(
     const promptsAgain = await promptsAfter(text);
     if (ssh.hasPrinted(granted)) {
       password.isAccepted = true;
-      password.attempts.resize(Infinity);
+      password.attempts.concurrency = Infinity;
       return undefined;
     }
     // sudo reports a missing permission only after a correct password.

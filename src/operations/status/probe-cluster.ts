@@ -1,8 +1,8 @@
 // Probes all services of a cluster concurrently, and compares the results with the cluster file.
+import pLimit from "p-limit";
 import type { Cluster } from "../../compiler/model/cluster.ts";
 import type { ClusterRecord } from "../../compiler/record/record.ts";
 import { compareServices } from "../../readers/records/compare-settings.ts";
-import { Slots } from "../../support/slots.ts";
 import { TextUnknown } from "../../support/secret.ts";
 import { probeCertificates } from "./probe/presented-certificates.ts";
 import { probeService } from "./probe/probe-service.ts";
@@ -47,8 +47,8 @@ export async function probeCluster(
     const tls = await tlsDifference(service, probe, milliseconds);
     return { service, probe, record, changes, notKnown, certificates, tlsDifference: tls };
   };
-  const slots = new Slots(maxConcurrency);
-  const inspected = await Promise.all(services.map((service) => slots.run(() => inspect(service)).catch(noteMissing)));
+  const limit = pLimit(maxConcurrency);
+  const inspected = await Promise.all(services.map((service) => limit(() => inspect(service)).catch(noteMissing)));
   if (missing.size > 0) throw new TextUnknown([...missing]);
   const all = withRegisteredLeaders(withSilentLeaders(inspected.filter((each) => each !== undefined)));
   const serviceProblems = all.flatMap((status) => ownProblems(status).map((diagnostic) => ({ status, diagnostic })));

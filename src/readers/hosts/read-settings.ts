@@ -3,7 +3,8 @@
 // For a zoo.cfg with `dataDir=/data`, `readSettingsFile` adds the option `dataDir` to the draft `daemon`. `daemon.hostFiles` are
 // the host's own files, and `daemon.files` adds the package's default for each file that is missing.
 import { serverKey } from "../../compiler/record/server-line.ts";
-import { isObject, locateJson, parseJson } from "../../support/json.ts";
+import { isObject, parseJson } from "../../support/json.ts";
+import { locateJson } from "../../support/locate-json.ts";
 import { formatList } from "../../compiler/diagnostics/wording.ts";
 import { hasFileWith } from "../../compiler/generate/service.ts";
 import type { FileFacts, LayoutFacts, DaemonTarget } from "../../compiler/targets/target.ts";

@@ -7,7 +7,6 @@ import type { FileStore } from "../hosts/files/node-files.ts";
 import { unknownMarker } from "../hosts/syntax/shell-words.ts";
 import type { UserFiles } from "../import/loose-files/user-files.ts";
 import { encodingAt, type RawFile } from "./zoo-cfg/raw-file.ts";
-import { decodeUnmarkedUtf16 } from "../hosts/files/encoding.ts";
 
 export interface CheckedTexts {
   /** Never throws. A file that can't be read has an unknown content. */
@@ -19,14 +18,10 @@ export interface CheckedTexts {
 }
 
 export function openTexts(files: UserFiles): CheckedTexts {
-  const tryRead: UserFiles["tryRead"] = (path) => {
-    const text = files.tryRead(path);
-    return text && decodeUnmarkedUtf16(text);
-  };
   // The store's own `read` would judge the mode of a file, which says nothing about secrets in a checkout.
-  const read = memoizeText((path) => tryRead(path) ?? unknownMarker);
+  const read = memoizeText((path) => files.tryRead(path) ?? unknownMarker);
   const entries: FileStore["entries"] = (folder) => tryTo(() => files.store.entries(folder));
-  const disk = { ...files, tryRead, store: { ...files.store, read, entries } };
+  const disk = { ...files, store: { ...files.store, read, entries } };
   const paths = new Map<Source, string>();
   const sourceOf = memoizeText((path): Source => {
     const name = disk.displayPath(path);

@@ -70,28 +70,24 @@ function writeAll(descriptor: number, text: string): "written" | "closed" {
 }
 
 let input: string | undefined;
-// A real command line can't contain NUL, so this argument marks a worker thread (see read-ahead.ts).
-if (process.argv[2] === "\0") void import("./hosts/read-ahead-worker.ts").then(({ serve }) => serve());
-else {
-  process.once("exit", dropLostTerminals);
-  void main(process.argv.slice(2), {
-    stdout: streamOf(1),
-    stderr: streamOf(2),
-    folder: process.cwd(),
-    environment: process.env,
-    // Cached, because `plan` analyzes the cluster file twice.
-    readStandardInput: () => (input ??= decodeText(readInput())),
-    get ask() {
-      return isTerminal(0) && isTerminal(2) ? ask : undefined;
-    },
-    get askSecret() {
-      return isTerminal(0) && isTerminal(2) ? askSecret : undefined;
-    },
-  }).then((code) => {
-    // All output has been written. Exiting explicitly skips Node's heap teardown.
-    process.exit(code);
-  });
-}
+process.once("exit", dropLostTerminals);
+void main(process.argv.slice(2), {
+  stdout: streamOf(1),
+  stderr: streamOf(2),
+  folder: process.cwd(),
+  environment: process.env,
+  // Cached, because `plan` analyzes the cluster file twice.
+  readStandardInput: () => (input ??= decodeText(readInput())),
+  get ask() {
+    return isTerminal(0) && isTerminal(2) ? ask : undefined;
+  },
+  get askSecret() {
+    return isTerminal(0) && isTerminal(2) ? askSecret : undefined;
+  },
+}).then((code) => {
+  // All output has been written. Exiting explicitly skips Node's heap teardown.
+  process.exit(code);
+});
 
 function readInput(): Buffer {
   const bytes = readFileSync(0);

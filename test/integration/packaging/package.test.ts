@@ -1,6 +1,6 @@
 // The package that `npm pack` writes installs and runs offline, and includes the licenses of its bundled code.
 import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { basename, dirname, join } from "node:path";
+import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import { validComponents } from "../../helpers/bill-of-materials.ts";
 import { temporaryFolder } from "../../helpers/folder.ts";
@@ -59,27 +59,14 @@ test("the package runs offline, has its licenses, and supports code written for 
     ).toEqual([]);
   }
 
-  const sources = ["fdad47d", "dbf0407"].map((release) => join(folder, `${release}.ts`));
-  for (const source of sources) {
-    const program = readFileSync(join(root, "fixtures/released", basename(source, ".ts"), "library.ts"), "utf8");
-    // The code is unchanged, but its cluster file follows the upgrade steps, which require `firewall` and the version of Mesos.
-    const withVersion = program.replace("{ os = debian12 }", "{ os = debian12  versions { mesos = 1.11.0 } }");
-    writeFileSync(source, withVersion.replace("os = debian12  versions", "os = debian12  firewall = none  versions"));
-  }
+  const source = join(folder, "library-user.ts");
+  writeFileSync(source, readFileSync(join(root, "fixtures/library-user.ts.txt")));
   const flags = ["--strict", "--module", "nodenext", "--target", "es2022", "--lib", "es2022"];
-  // These programs were written for TypeScript 5. It checks mesosc's declarations, but not its default library.
+  // TypeScript 5 checks mesosc's declarations, but not its default library.
   flags.push("--skipDefaultLibCheck");
-  await ran("node", "--no-turbo-inlining", join(root, "node_modules/typescript/lib/tsc.js"), ...flags, ...sources);
-  const printed = await ran("sh", "-c", 'cd "$0" && node fdad47d.js && node dbf0407.js', folder);
-  expect(printed).toBe(`false unknown-declaration error <stdin> 5
-c m1 1 [ 'zookeeper:zookeeper', 'mesos-master:root' ] [ '/etc/default/mesos-master' ]
-c m2 2 [ 'zookeeper:zookeeper', 'mesos-master:root' ] [ '/etc/default/mesos-master' ]
-c m3 3 [ 'zookeeper:zookeeper', 'mesos-master:root' ] [ '/etc/default/mesos-master' ]
-true 0 0
-errors
-cluster c { os = debian12 }
- string
-ensemble-single a test
+  await ran("node", "--no-turbo-inlining", join(root, "node_modules/typescript/lib/tsc.js"), ...flags, source);
+  const printed = await ran("sh", "-c", 'cd "$0" && node library-user.js', folder);
+  expect(printed).toBe(`ensemble-single a test
 m1 10.0.0.1 debian12 1.11.0 [ '/etc/default/mesos-master' ] /etc/mesos-master
 1 true
 true

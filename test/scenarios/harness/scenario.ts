@@ -5,7 +5,6 @@ import type { Node } from "../../e2e/boot/node.ts";
 import { assertSucceeded, untilServing } from "./assertions.ts";
 import { clusterFile } from "./cluster-files.ts";
 import { openEnvironment, type Environment } from "./environment.ts";
-import { isListening } from "./hosts.ts";
 import { createLog, report } from "./report.ts";
 import { startWorkload, type Measurements, type Workload } from "./workload.ts";
 import { lacks, rollouts, type Need } from "../../helpers/needs.ts";

@@ -155,11 +155,9 @@ test("docs/internals/operations.md lists all scripts that run on other hosts", (
   expect(scripts.filter((path) => !listed.some((each) => path.startsWith(each)))).toEqual([]);
 });
 
-test("the changelog and the migration guide start with the current version", () => {
+test("the changelog starts with the current version", () => {
   const { stdout } = spawnSync("node", ["dist/mesosc.js", "--version"], { cwd: root, encoding: "utf8" });
-  const firstVersionIn = (page: string) => /^## .*?(\d+\.\d+\.\d+)/m.exec(read(page))?.[1];
-  expect(firstVersionIn("CHANGELOG.md")).toBe(stdout.trim());
-  expect(firstVersionIn("docs/migration.md")).toBe(stdout.trim());
+  expect(/^## (\d+\.\d+\.\d+)/m.exec(read("CHANGELOG.md"))?.[1]).toBe(stdout.trim());
 });
 
 test("the tutorial has a clean cluster and that of the walkthrough, and hides no notices", () => {

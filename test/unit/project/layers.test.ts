@@ -190,7 +190,7 @@ describe("the compiler's commands", () => {
     command: string,
     except?: string,
   ): { reached: ReadonlySet<string>; stoppedAt: readonly string[] } {
-    // The entry point loads the other commands, and the worker thread of `import`, only when they run.
+    // The entry point loads the other commands only when they run.
     const loaders = [`${cli}/mesosc.ts`, `${cli}/commands.generated.ts`];
     const reached = new Set([...loaders, `${cli}/commands/${command}`]);
     const stoppedAt: string[] = [];
@@ -347,7 +347,7 @@ describe("layers", () => {
 
   test("secrets are only revealed by the code that validates or writes them", () => {
     const allowed =
-      /^src\/\w+\/(secret\.ts|pem\.ts|catalog\/types|link\/(values\/size-limit|roles\/sections)\.ts|generate\/(quoter|service-view)\.ts|hosts\/files\/node-files\.ts|import\/settings\/extracted-files\.ts|model\/(java\/jaas|commands\/outline)\.ts|checks\/zookeeper\/quorum-rules\.ts|deploy\/logged-secrets\.ts|record\/(access-parts|peer-credentials|tls-stores)\.ts|status\/probe\/(host-)?connection\.ts|cli\/hosts\/read-ahead-worker\.ts|ssh\/(run-scripts|host-reports|restart-checks)\.ts|emit\/output\.ts|hosts\/stores\/(create-files|snapshot-(masks|services))\.ts|certs\/match-secrets\.ts|preflight\/software\.ts)/;
+      /^src\/\w+\/(secret\.ts|pem\.ts|catalog\/types|link\/(values\/size-limit|roles\/sections)\.ts|generate\/(quoter|service-view)\.ts|hosts\/files\/node-files\.ts|import\/settings\/extracted-files\.ts|model\/(java\/jaas|commands\/outline)\.ts|checks\/zookeeper\/quorum-rules\.ts|deploy\/logged-secrets\.ts|record\/(access-parts|peer-credentials|tls-stores)\.ts|status\/probe\/(host-)?connection\.ts|ssh\/(run-scripts|host-reports|restart-checks)\.ts|emit\/output\.ts|hosts\/stores\/(create-files|snapshot-(masks|services))\.ts|certs\/match-secrets\.ts|preflight\/software\.ts)/;
     const revealing = files.filter((file) => /\breveal(Outline)?\b/.test(readFileSync(join(root, file), "utf8")));
     expect(revealing.filter((file) => !allowed.test(file))).toEqual([]);
   });

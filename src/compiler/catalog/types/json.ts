@@ -7,7 +7,7 @@ import { wrongType } from "../codes.ts";
 import { partSpan, plainText, showDatum, type Datum } from "../datum.ts";
 import { jsonDatum } from "../json-datum.ts";
 import type { Option } from "../option.ts";
-import { JsonError } from "../../../support/json.ts";
+import { JsonError } from "../../../support/locate-json.ts";
 import { isKnown, mapText, mask, PlainPassword, revealOutline, Secret, type Text } from "../../../support/secret.ts";
 import type { Json, Value } from "../value.ts";
 import type { Report, ValueType } from "../value-type.ts";

@@ -1,13 +1,7 @@
 // Reads the value of `json("PATH#/KEY")`. Its parts have spans in the JSON file, so that errors point there.
 import { groupBy, groupsOfSeveral } from "../../../support/group-by.ts";
-import {
-  JsonDepthError,
-  JsonError,
-  locateJson,
-  maskValues,
-  type JsonEntry,
-  type JsonNode,
-} from "../../../support/json.ts";
+import { maskValues } from "../../../support/json.ts";
+import { JsonDepthError, JsonError, locateJson, type JsonEntry, type JsonNode } from "../../../support/locate-json.ts";
 import { maxJsonDepth, maxValueSize } from "../../../support/limits.ts";
 import { memoize } from "../../../support/memoize.ts";
 import { isRelatedToPasswords } from "../../../support/plain-passwords.ts";

@@ -1,5 +1,5 @@
 // Masks the passwords in a JSON file, because diagnostics show its lines.
-import type { JsonNode } from "../../../support/json.ts";
+import type { JsonNode } from "../../../support/locate-json.ts";
 import { hasPassword, isRelatedToPasswords } from "../../../support/plain-passwords.ts";
 import { spanText, type Source, type Span } from "../../text/source.ts";
 import { isSensitive } from "./json-wrappers.ts";

@@ -1,5 +1,5 @@
 // Recognizes the objects in which Terraform and Ansible wrap a value.
-import type { JsonNode } from "../../../support/json.ts";
+import type { JsonNode } from "../../../support/locate-json.ts";
 
 function fieldOf(node: JsonNode, key: string): JsonNode | undefined {
   return node.kind === "map" ? node.entries.find((entry) => entry.key === key)?.value : undefined;

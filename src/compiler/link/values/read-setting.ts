@@ -21,7 +21,7 @@ import type { NodeView } from "./node-view.ts";
 import type { Interpret } from "./passwords.ts";
 import type { Resolver } from "./resolve.ts";
 import { jsonDatum } from "../../catalog/json-datum.ts";
-import { JsonError } from "../../../support/json.ts";
+import { JsonError } from "../../../support/locate-json.ts";
 import { findPasswords, isArbitrary } from "../../../support/plain-passwords.ts";
 import { mapText } from "../../../support/secret.ts";
 import { isWithin, type Span } from "../../text/source.ts";

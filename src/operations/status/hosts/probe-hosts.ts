@@ -1,7 +1,7 @@
 // Adds health and leaders to the status from the hosts' files, by probing each service from its own host.
+import pLimit from "p-limit";
 import type { Node } from "../../../compiler/model/cluster.ts";
 import { compareServices } from "../../../readers/records/compare-settings.ts";
-import { Slots } from "../../../support/slots.ts";
 import { probeWhereDeployed } from "../probe/deployed-service.ts";
 import { divergedServers } from "../members/diverged-servers.ts";
 import { differencesIn, healthProblems, roleProblems } from "../problems/find-problems.ts";
@@ -30,12 +30,12 @@ export async function probeHosts(
   milliseconds: number,
   unreached: Unreached = { nodes: new Set(), hasJumpHost: false },
 ): Promise<ClusterStatus> {
-  const slots = new Slots(maxConcurrency);
+  const limit = pLimit(maxConcurrency);
   const probe = (service: LiveService): Promise<ProbeResult> => {
     // `tells` lists the facts that a query yields. A query that only yields `options` is skipped, since the files have those.
     const { asks } = service.member.role.target.status;
     const queries = asks.filter(({ tells }) => Object.keys(tells).join() !== "options");
-    return slots.run(() => probeService(service, milliseconds, queries));
+    return limit(() => probeService(service, milliseconds, queries));
   };
   const probeOnHost = async (status: ServiceStatus): Promise<ServiceStatus> => {
     const { node, desired, endpoint } = status.service;

@@ -1,27 +1,24 @@
 // Detects encodings and artifacts of editors that make a daemon misread its file.
+import { getBOMEncoding } from "@exodus/bytes/encoding-lite.js";
 import {
-  isText,
-  stripInvisible,
-  withUnixLines,
-  encodingOf,
   decodeText,
+  isText,
+  isUnmarkedUtf16,
+  stripInvisible,
   withoutMark,
+  withUnixLines,
 } from "../../../compiler/text/decode.ts";
 
 /** `other` is anything that isn't valid UTF-8, such as ISO-8859-1. */
 export type Encoding = "UTF-8" | "UTF-8 with a mark" | "UTF-16" | "other";
 
+/** For findings about the file. Without a byte order mark, UTF-16 shows in the NUL beside each ASCII character. */
 export function detectEncoding(bytes: Uint8Array): Encoding {
+  const marked = getBOMEncoding(bytes);
+  if (marked !== null) return marked === "utf-8" ? "UTF-8 with a mark" : "UTF-16";
   const text = decodeText(bytes);
-  if (encodingOf(bytes) !== "utf-8" || decodeUnmarkedUtf16(text) !== text) return "UTF-16";
-  if (withoutMark(text) !== text) return "UTF-8 with a mark";
+  if (isUnmarkedUtf16(text)) return "UTF-16";
   return isText(text) ? "UTF-8" : "other";
-}
-
-/** Without a byte order mark, ASCII text in UTF-16 is decoded as UTF-8, with a NUL next to each character. */
-export function decodeUnmarkedUtf16(text: string): string {
-  const characters = text.includes("\0") ? text.replaceAll("\0", "") : text;
-  return characters.length * 2 === text.length && !text.includes("\0\0") ? characters : text;
 }
 
 /** An artifact of an editor or of copy-paste. */

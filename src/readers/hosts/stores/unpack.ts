@@ -1,5 +1,6 @@
 // Unpacks a tar archive of a host's files into memory.
 import { posix } from "node:path";
+import { getBOMEncoding } from "@exodus/bytes/encoding-lite.js";
 import { extract, type Extract } from "tar-stream";
 import { storeOf, type FileStore } from "../files/node-files.ts";
 import { maxArchiveFiles, maxArchiveSize, maxFileSize } from "../../../support/limits.ts";
@@ -14,8 +15,7 @@ const binaryProbe = 8000;
 
 /** Uses git's heuristic, a NUL near the start. Collected command lines and UTF-16 also contain NULs, and are exempt. */
 function isBinary(bytes: Uint8Array, path: string): boolean {
-  const isMarked = (bytes[0] === 0xff && bytes[1] === 0xfe) || (bytes[0] === 0xfe && bytes[1] === 0xff);
-  return !isMarked && !path.includes("/mesosc/") && bytes.subarray(0, binaryProbe).includes(0);
+  return getBOMEncoding(bytes) === null && !path.includes("/mesosc/") && bytes.subarray(0, binaryProbe).includes(0);
 }
 
 function joined(chunks: readonly Uint8Array[]): Uint8Array {

@@ -12,7 +12,6 @@ import { maxNodes } from "../../../support/limits.ts";
 import { readHosts, type CollectedHosts } from "../../../operations/status/hosts/read-hosts.ts";
 import type { CheckedCluster } from "../../../compiler/model/cluster.ts";
 import type { Targets } from "../../../compiler/targets/target.ts";
-import { readAhead } from "./read-ahead.ts";
 import { UsageError, type CliContext } from "../../../compiler/cli-context.ts";
 
 export const collectorHelp =
@@ -44,10 +43,9 @@ export async function* nodeSources(paths: readonly string[], folder: string): As
     const names = isNode ? [""] : readdirSync(path).sort();
     if (names.length > maxNodes)
       throw new UsageError(`${escapeControls(shown)} has more than ${maxNodes.toLocaleString("en-US")} entries`);
-    const ahead = readAhead(names.map((name) => join(path, name)));
     for (const name of names) {
       const place = join(path, name);
-      const files = (await ahead.next()).value ?? (await filesAt(place, join(shown, name)));
+      const files = await filesAt(place, join(shown, name));
       if (files === undefined) continue;
       count++;
       const node = basename(place).replace(archiveName, "");
@@ -69,7 +67,7 @@ export async function* nodeSources(paths: readonly string[], folder: string): As
 }
 
 /** Undefined if the path doesn't contain a node's files. */
-export async function filesAt(path: string, shown = path): Promise<FileStore | undefined> {
+async function filesAt(path: string, shown: string): Promise<FileStore | undefined> {
   if (basename(path).startsWith(".")) return undefined;
   const status = statSync(path, { throwIfNoEntry: false });
   const isArchive = status?.isFile() === true && archiveName.test(path);

@@ -13,7 +13,7 @@ import { readTargetFolder } from "../../../../src/compiler/targets/read-folder.t
 import type { RawTargets } from "../../../../src/compiler/targets/target-files.ts";
 import { builtinFormat } from "../../../../src/compiler/workspace/builtin-format.ts";
 import { realDisk } from "../../../../src/compiler/workspace/real-disk.ts";
-import { locateJson, type JsonNode } from "../../../../src/support/json.ts";
+import { locateJson, type JsonNode } from "../../../../src/support/locate-json.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
 
 const builtin = builtinTargets();

@@ -10,7 +10,6 @@ instead. `[[recompile]]` in a message is a placeholder for the advice to compile
 
 from __future__ import annotations
 
-import codecs
 import json
 import os
 from collections.abc import Iterator
@@ -109,8 +108,7 @@ def write(file: Path, state: State) -> None:
 
 def _lines(content: bytes) -> Iterator[tuple[int, str]]:
     """Skips blank lines. Concatenated files can have a byte-order mark on any line."""
-    is_utf16 = content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
-    text = content.decode("utf-16" if is_utf16 else "utf-8-sig", errors="replace")
+    text = content.decode(json.detect_encoding(content), errors="replace")
     for number, raw in enumerate(text.replace("\r\n", "\n").replace("\r", "\n").split("\n"), 1):
         line = raw.lstrip("\ufeff")
         if line.strip(" \t"):
