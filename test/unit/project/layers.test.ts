@@ -74,13 +74,13 @@ const allowedImports: readonly { readonly name: RegExp; readonly may: RegExp; re
   },
   {
     name: /^picomatch$/,
-    may: /^src\/\w+\/(library\/memory-disk|settings\/exclude)\.ts$/,
+    may: /^src\/\w+\/library\/memory-disk\.ts$/,
     why: "files on a disk are found by fast-glob",
   },
-  { name: /^brace-expansion$/, may: /^src\/\w+\/settings\//, why: "only `exclude` globs are expanded" },
+  { name: /^minimatch$/, may: /^src\/\w+\/settings\/exclude\.ts$/, why: "`check` loads it only for `exclude`" },
   {
     name: /^(diff|tar-stream)$/,
-    may: /^src\/\w+\/(emit\/|hosts\/stores\/|backup\/read-backup|restore\/plain-archive)/,
+    may: /^src\/\w+\/(emit\/|hosts\/stores\/|backup\/(read-backup|tar-entries)|restore\/plain-archive)/,
     why: "archives and differences are output",
   },
   {
@@ -111,7 +111,7 @@ const allowedImports: readonly { readonly name: RegExp; readonly may: RegExp; re
   },
   {
     name: /^(node:)?(path|path\/posix|stream|stream\/promises|url|util|events|buffer)$/,
-    may: /^src\/\w+\/(git|emit|hosts\/stores|backup\/read-backup|status\/probe\/connection|runtime-files|certs|targets|settings|workspace|state|output|ssh|rollout|restore|cli|lsp|library)[/.]/,
+    may: /^src\/\w+\/(git|emit|hosts\/stores|backup\/(read-backup|tar-entries)|status\/probe\/connection|runtime-files|certs|targets|settings|workspace|state|output|ssh|rollout|restore|cli|lsp|library)[/.]/,
     why: "only the outer layers may handle local paths",
   },
 ];

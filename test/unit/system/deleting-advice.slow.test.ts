@@ -30,7 +30,6 @@ const exceptions: Readonly<Record<string, Readonly<Record<string, readonly strin
     "docs/backup.md": ["delete any other archives"],
     "docs/restore.md": ["Delete those when you no longer"],
     "reference/safety.md": ["Delete these directories when you no longer"],
-    "docs/migration.md": ["delete them yourself"],
   },
   "the owner of an application chooses which of its znodes or apps to give up": {
     "counter-codes.ts": ["delete the znodes that are no longer needed"],
@@ -79,7 +78,6 @@ const exceptions: Readonly<Record<string, Readonly<Record<string, readonly strin
   "the files are in the checkout or in a cache, not on a host": {
     "docs/secrets.md": ["rm --cached"],
     "certs/codes.ts": ["rm --cached"],
-    "docs/migration.md": ["Discard playbooks"],
     "manual-deployment.md": ["delete the [state file]"],
     "reference/performance.md": ["delete at any time"],
     "reference/secrets.md": ["delete the output directory"],
@@ -93,7 +91,6 @@ const exceptions: Readonly<Record<string, Readonly<Record<string, readonly strin
     "init/init.ts": ["delete the file first"],
   },
   "the file is a marker or a record of mesosc, or has a process ID": {
-    "internals/records.md": ["rm /var/lib/mesosc/history-*"],
     "rollout/install.sh": ["delete $PWD/installing-daemons"],
     "inputs/history_entry.py": ["delete its line"],
     "mesos/evictions.py": ["delete it on all masters"],

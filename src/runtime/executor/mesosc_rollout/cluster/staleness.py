@@ -1,10 +1,20 @@
-"""Decides whether a checkout is stale, for every operation and for `mesosc status`. docs/reference/state.md lists the rules.
+"""Decides whether a checkout is stale, for every operation and for `mesosc status`.
 
 A checkout is an operator's copy of the cluster file and the state file. The hosts record each deployment with its Git commit and
 its goal, a digest of the whole configuration. The state file has the goal of the last deployment that it has `seen`.
 
 Suppose that a colleague has deployed the goal g2, while this state file has seen g1. Unless this cluster file also results in g2,
 or Git shows that it includes the colleague's commit, `verdict.stale` is "This checkout is stale: it lacks the last change …".
+
+The first of these rules that applies decides:
+
+1. The hosts have recorded no deployment, or the latest one has this checkout's goal: current.
+2. A newer minor or major version of mesosc has made the deployment: stale.
+3. This directory has made it, and in Git still has its commit or its state file: current.
+4. The state file has seen it, and no earlier commit than the deployed one is checked out: current.
+5. The Git history has its commit, with its uncommitted changes and its `-D` variables: current.
+6. There is no state file, and one of the two checkouts isn't in Git: a warning.
+7. Otherwise: stale.
 
 A checkout has to include the latest deployment, and after a restore also the earlier ones that the restore hasn't superseded.
 The history writes the owner "prod 1a2b", a cluster's name and ID, as "prod-1a2b".
