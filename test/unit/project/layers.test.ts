@@ -78,6 +78,10 @@ const allowedImports: readonly { readonly name: RegExp; readonly may: RegExp; re
     why: "files on a disk are found by fast-glob",
   },
   { name: /^minimatch$/, may: /^src\/\w+\/settings\/exclude\.ts$/, why: "`check` loads it only for `exclude`" },
+  { name: /^jsonc-parser$/, may: /^src\/support\/locate-json\.ts$/, why: "JSON is located in one place" },
+  { name: /^leven$/, may: /^src\/\w+\/diagnostics\/nearest\.ts$/, why: "typos are counted in one place" },
+  { name: /^p-limit$/, may: /^src\/operations\//, why: "only the commands that contact hosts run tasks in parallel" },
+  { name: /^@exodus\/bytes\//, may: /^src\/\w+\/(text|hosts)\//, why: "only readers of files see byte order marks" },
   {
     name: /^(diff|tar-stream)$/,
     may: /^src\/\w+\/(emit\/|hosts\/stores\/|backup\/(read-backup|tar-entries)|restore\/plain-archive)/,
