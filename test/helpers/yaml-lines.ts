@@ -1,22 +1,47 @@
 // Locates a value of the built-in data in its YAML source.
 import type { JsonPath } from "../../src/compiler/targets/parse-json.ts";
-import { schemaName, wrappedSchemas } from "../../src/compiler/targets/parse-yaml.ts";
-import { entryOf, parseYaml } from "../../src/readers/hosts/containers/compose/yaml.ts";
-import { fromFile } from "../../src/readers/hosts/syntax/traced.ts";
+import { parseYaml, schemaName, wrappedSchemas } from "../../src/compiler/targets/parse-yaml.ts";
+
+/** A YAML node. The children of a mapping are its keys and values, alternating. */
+interface YamlNode {
+  readonly value: unknown;
+  /** Where the node starts, counted from 1. */
+  readonly line: number;
+  readonly children: readonly YamlNode[];
+}
 
 /**
- * The line that defines the value at `path` in the equivalent JSON, following aliases and merge keys. If there is no such value, the
- * line of the closest enclosing one.
+ * The line that defines the value at `path` in the result of `parseYaml`, following aliases and merge keys. If there is no such
+ * value, the line of the closest enclosing one.
  */
 export function yamlLineAt(text: string, path: JsonPath): number {
-  const parsed = parseYaml(fromFile("", text));
-  let parent: unknown = "fields" in parsed ? parsed.fields : undefined;
-  let offset = text.search(/^[^#\s]/m);
-  for (const step of [...wrappedSchemas.filter((name) => name === schemaName(text)), ...path]) {
-    const { key, value, sourceText } = entryOf(parent, step);
-    const { origin } = key ?? sourceText;
-    if (origin?.kind !== "slice") break;
-    [parent, offset] = [value, origin.start];
+  const stack: YamlNode[][] = [[]];
+  const definitions = new Map<unknown, YamlNode>();
+  parseYaml(text, "", (event, { line, result: value }) => {
+    if (event === "open") return void stack.push([]);
+    const children = stack.pop() ?? [];
+    const node: YamlNode = { value, line: children[0]?.line ?? line + 1, children };
+    if (typeof value === "object" && !definitions.has(value)) definitions.set(value, node);
+    stack.at(-1)?.push(node);
+  });
+
+  function childOf(node: YamlNode, step: string | number): YamlNode | undefined {
+    const { children = [] } = definitions.get(node.value) ?? {};
+    if (typeof step === "number") return children[step];
+    const entry = (key: string): YamlNode | undefined => {
+      const index = children.findIndex(({ value }, at) => at % 2 === 0 && value === key);
+      const [keyNode, valueNode] = [children[index], children[index + 1]];
+      return keyNode && valueNode && { ...valueNode, line: keyNode.line };
+    };
+    const merged = entry("<<");
+    return entry(step) ?? (merged && childOf(merged, step));
   }
-  return text.slice(0, offset).split("\n").length;
+
+  let node = stack[0]?.[0];
+  for (const step of [...wrappedSchemas.filter((name) => name === schemaName(text)), ...path]) {
+    const child = node && childOf(node, step);
+    if (child === undefined) break;
+    node = child;
+  }
+  return node?.line ?? 1;
 }

@@ -1,10 +1,21 @@
-// Records where the keys and items of a YAML file are written, from the events of js-yaml's parser.
-import { COLLECTION_STYLE, EVENT_ID, getScalarValue, type Event } from "js-yaml";
+// Records where the keys and items of a YAML file are written, while js-yaml parses it.
+//
+// js-yaml 5 and the package `yaml` report positions themselves, but reject files that Compose and `kubectl` accept, such as those
+// with a quoted string whose next line isn't indented. `yaml` also takes quadratic time for many keys or aliases.
+import type { EventType, State } from "js-yaml";
 import { slice, trim, type Traced } from "../../syntax/traced.ts";
 
 export interface TracedEntry {
   readonly key: Traced | undefined;
   readonly value: Traced;
+}
+
+interface Node {
+  readonly result: unknown;
+  /** Without its anchor, its tag, its quotes and the header of a block. */
+  readonly sourceText: Traced;
+  /** Whether a colon follows, which makes it a key that has a value. */
+  readonly hasValue: boolean;
 }
 
 /** An alias is the same object as its anchor, so it has the same entries. */
@@ -34,103 +45,74 @@ function isCollection(value: unknown): value is object {
   return typeof value === "object" && value !== null;
 }
 
-/** A scalar, a list or a map. An alias has the node of its anchor. */
-interface Node {
-  /** Without its anchor, its tag, its quotes and the header of a block. */
-  readonly sourceText: Traced;
-  /** The decoded text of a scalar. */
-  readonly text?: string;
-  /** By key, or by index. */
-  readonly children?: ReadonlyMap<string, Child>;
-  readonly isList?: boolean;
-}
-
-interface Child {
-  readonly key: Traced | undefined;
-  readonly node: Node;
-}
-
-/** `documents` were constructed from `events`. `unwrap` returns the map or the list inside the value of a custom tag. */
-export function recordPositions(
+/** `unwrap` returns the map or the list inside the value of a custom tag. */
+export function createRecorder(
   file: Traced,
-  events: readonly Event[],
-  documents: readonly unknown[],
   unwrap: (value: unknown) => unknown,
-): void {
-  const record = (value: unknown, { children }: Node): void => {
-    if (!isCollection(value) || children === undefined || entriesByParent.has(value)) return;
-    const entries = new Map<string, TracedEntry>();
-    entriesByParent.set(value, entries);
-    for (const [name, { key, node }] of children) {
-      // In `{A, B: 1}`, the first key has no value.
-      entries.set(name, {
-        key,
-        value: node.sourceText.origin === undefined ? (key ?? node.sourceText) : node.sourceText,
-      });
-      if (Object.hasOwn(value, name)) record(unwrap(Reflect.get(value, name)), node);
-    }
+): (event: EventType, state: State) => void {
+  const open: { readonly start: number; readonly children: Node[] }[] = [];
+  const anchors = new Map<string, Traced>();
+  const colon = /\s*:/y;
+  // The parser's offsets don't count a byte order mark.
+  const shift = Number(file.text.startsWith("\uFEFF"));
+  return (event, state) => {
+    const position = Math.min(state.position + shift, file.text.length);
+    if (event === "open") return void open.push({ start: position, children: [] });
+    const { start = position, children = [] } = open.pop() ?? {};
+    const result = unwrap(state.result);
+    const { anchor, sourceText: undecorated } = withoutDecoration(slice(file, start, position));
+    // The parser reports a value twice if it first tried to read the value as a key.
+    const repeated = children.find((child) => child.result === result);
+    const alias =
+      undecorated.text.startsWith("*") && !isCollection(result) ? anchors.get(undecorated.text.slice(1)) : undefined;
+    const sourceText = repeated?.sourceText ?? alias ?? undecorated;
+    if (anchor !== undefined) anchors.set(anchor, sourceText);
+    if (isCollection(result) && !entriesByParent.has(result))
+      entriesByParent.set(result, Array.isArray(result) ? pairItems(result, children) : pairKeys(children));
+    colon.lastIndex = position;
+    open.at(-1)?.children.push({ result, sourceText, hasValue: colon.test(file.text) });
   };
-  for (const [index, root] of rootsOf(file, events).entries()) record(unwrap(documents[index]), root);
 }
 
-const closingBracket = /["'\s,]*[\]}]/y;
+const decoration = /\s+|#.*|!\S*|&([^\s,[\]{}]+)/gy;
+const scalarStart = /^(?:[|>][-+\d]*[ \t]*(?:#.*)?|["'])/;
 
-function rootsOf(file: Traced, events: readonly Event[]): readonly Node[] {
-  const roots: Node[] = [];
-  const anchors = new Map<string, Node>();
-  /** The documents, lists and maps that haven't ended yet. */
-  const open: { readonly event: Event; readonly nodes: Node[] }[] = [];
-  /** The end of the last scalar, alias or bracket. */
-  let end = 0;
-  const add = (node: Node, { anchorStart, anchorEnd }: { anchorStart: number; anchorEnd: number }): void => {
-    if (anchorStart >= 0) anchors.set(file.text.slice(anchorStart, anchorEnd), node);
-    open.at(-1)?.nodes.push(node);
-  };
-  for (const event of events) {
-    if (event.type === EVENT_ID.SCALAR) {
-      const sourceText = event.valueStart < 0 ? { text: "" } : slice(file, event.valueStart, event.valueEnd);
-      add({ sourceText, text: getScalarValue(file.text, event) }, event);
-      end = Math.max(end, event.valueEnd);
-    } else if (event.type === EVENT_ID.ALIAS) {
-      const anchor = anchors.get(file.text.slice(event.anchorStart, event.anchorEnd));
-      const sourceText = slice(file, event.anchorStart - 1, event.anchorEnd);
-      open.at(-1)?.nodes.push(anchor?.text === undefined ? { ...anchor, sourceText } : anchor);
-      end = event.anchorEnd;
-    } else if (event.type !== EVENT_ID.POP) {
-      open.push({ event, nodes: [] });
-      if ("start" in event) end = event.start + 1;
-    } else {
-      const { event: opening, nodes = [] } = open.pop() ?? {};
-      if (opening?.type !== EVENT_ID.SEQUENCE && opening?.type !== EVENT_ID.MAPPING) {
-        roots.push(...nodes);
-        continue;
-      }
-      closingBracket.lastIndex = end;
-      if (opening.style === COLLECTION_STYLE.FLOW && closingBracket.test(file.text)) end = closingBracket.lastIndex;
-      const isList = opening.type === EVENT_ID.SEQUENCE;
-      const children = isList ? itemsOf(nodes) : pairsOf(nodes);
-      add({ sourceText: trim(slice(file, opening.start, end)), children, isList }, opening);
-    }
+function withoutDecoration(node: Traced): { readonly anchor: string | undefined; readonly sourceText: Traced } {
+  let anchor: string | undefined;
+  let start = 0;
+  for (const [text, name] of node.text.matchAll(decoration)) [start, anchor] = [start + text.length, name ?? anchor];
+  const value = trim(slice(node, start));
+  const [opening = ""] = scalarStart.exec(value.text) ?? [];
+  const isQuoted = /^["']$/.test(opening);
+  return { anchor, sourceText: slice(value, opening.length, value.text.length - Number(isQuoted)) };
+}
+
+/** The parser reports no node for an empty item. */
+function pairItems(items: readonly unknown[], children: readonly Node[]): ReadonlyMap<string, TracedEntry> {
+  const entries = new Map<string, TracedEntry>();
+  const rest = children.toReversed();
+  for (const [index, item] of items.entries()) {
+    const node = item === null && rest.at(-1)?.result !== null ? undefined : rest.pop();
+    if (node !== undefined) entries.set(String(index), { key: undefined, value: node.sourceText });
+    // In `[A: 1]`, the item is a map that has no node of its own.
+    if (node?.hasValue === true) rest.pop();
   }
-  return roots;
+  return entries;
 }
 
-function itemsOf(nodes: readonly Node[]): ReadonlyMap<string, Child> {
-  return new Map(nodes.map((node, index) => [String(index), { key: undefined, node }]));
-}
-
-/** `nodes` are keys and values, alternating. Includes the keys that `<<` adds, of which the first one counts. */
-function pairsOf(nodes: readonly Node[]): ReadonlyMap<string, Child> {
-  const pairs = new Map<string, Child>();
-  for (let index = 0; index < nodes.length; index += 2) {
-    const [key, node] = [nodes[index], nodes[index + 1]];
-    if (key?.text === undefined || node === undefined) continue;
-    if (key.text !== "<<") pairs.set(key.text, { key: key.sourceText, node });
-    else {
-      const merged = node.isList === true ? [...(node.children?.values() ?? [])].map((item) => item.node) : [node];
-      for (const [name, child] of merged.flatMap(({ children = [] }) => [...children]))
-        if (!pairs.has(name)) pairs.set(name, child);
-    }
+/** Includes the keys that `<<` adds, of which the first one counts. */
+function pairKeys(children: readonly Node[]): ReadonlyMap<string, TracedEntry> {
+  const entries = new Map<string, TracedEntry>();
+  const rest = children.toReversed();
+  for (let key = rest.pop(); key !== undefined; key = rest.pop()) {
+    // In `{A, B: 1}`, the first key has no value.
+    const value = key.hasValue ? rest.pop() : undefined;
+    if (key.result === "<<") {
+      const merged = [value?.result].flat().filter(isCollection);
+      for (const [name, entry] of merged.flatMap((each) => [...(entriesByParent.get(each) ?? [])]))
+        if (!entries.has(name)) entries.set(name, entry);
+    } else if (!isCollection(key.result) && key.sourceText.text !== "")
+      entries.set(String(key.result), { key: key.sourceText, value: (value ?? key).sourceText });
   }
-  return pairs;
+  return entries;
 }

@@ -50,7 +50,10 @@ function readDocument(sourceText: Traced, linesBefore: number): readonly StreamD
   const { text } = sourceText;
   if (definitionKind.test(text)) return [{ text, form: "parsed", value: definition }];
   const parsed = parseYamlDocuments(sourceText, { allowsRepeatedKeys: true });
-  if ("documents" in parsed) return parsed.documents.map((value) => ({ text, form: "parsed", value }));
+  if ("documents" in parsed) {
+    if (parsed.hasMapAsKey && hasTags(text)) return [{ text, form: "template" }];
+    return parsed.documents.map((value) => ({ text, form: "parsed", value }));
+  }
   const { line = 1 } = parsed;
   const failsAtTag = hasTags(splitLines(text)[line - 1] ?? "");
   if (failsAtTag || hasTagAsNode(text)) return [{ text, form: "template" }];

@@ -1,19 +1,7 @@
 // Parses the YAML of a Compose file or a manifest, and provides accessors for values of any shape.
-import {
-  constructFromEvents,
-  CORE_SCHEMA,
-  defineMappingTag,
-  defineScalarTag,
-  defineSequenceTag,
-  mapTag,
-  mergeTag,
-  parseEvents,
-  seqTag,
-  YAMLException,
-  type TagDefinition,
-} from "js-yaml";
+import { CORE_SCHEMA, loadAll, Type, YAMLException, type EventType, type State } from "js-yaml";
 import { isObject } from "../../../../support/json.ts";
-import { findEntry, recordPositions } from "./yaml-positions.ts";
+import { createRecorder, findEntry } from "./yaml-positions.ts";
 import { decoded, join, toText, toTraced, type Traceable, type Traced } from "../../syntax/traced.ts";
 
 export type Fields = Readonly<Record<string, unknown>>;
@@ -26,29 +14,13 @@ export class Replacement {
   }
 }
 
-function replacementTags(name: string, construct: (value: unknown) => Replacement): readonly TagDefinition[] {
-  const identify = (): boolean => false;
-  const { create, addPair, has } = mapTag;
-  return [
-    defineScalarTag(name, { identify, resolve: construct }),
-    defineSequenceTag(name, { identify, create: seqTag.create, addItem: seqTag.addItem, finalize: construct }),
-    defineMappingTag(name, {
-      identify,
-      create,
-      addPair,
-      has,
-      keys: () => [],
-      get: () => undefined,
-      finalize: construct,
-    }),
-  ];
-}
-
-const schema = CORE_SCHEMA.withTags(
-  mergeTag,
-  replacementTags("!override", (value) => new Replacement(value)),
-  replacementTags("!reset", () => new Replacement(undefined)),
-);
+const schema = CORE_SCHEMA.extend({
+  implicit: [new Type("tag:yaml.org,2002:merge", { kind: "scalar", resolve: (text) => text === "<<" })],
+  explicit: (["scalar", "sequence", "mapping"] as const).flatMap((kind) => [
+    new Type("!override", { kind, construct: (value) => new Replacement(value) }),
+    new Type("!reset", { kind, construct: () => new Replacement(undefined) }),
+  ]),
+});
 
 export interface YamlError {
   readonly problem: "invalid YAML" | "not a Compose file";
@@ -69,21 +41,28 @@ export function parseYaml(
 
 interface ParsedDocuments {
   readonly documents: readonly unknown[];
+  /** YAML reads the tag in `port: {{ port }}` as a map whose key is a map. */
+  readonly hasMapAsKey: boolean;
 }
 
 /** Omits empty documents. `entryOf` has the positions of their values. Call `validateAliases` before traversing one. */
 export function parseYamlDocuments(file: Traceable, { allowsRepeatedKeys = false } = {}): ParsedDocuments | YamlError {
   const traced = toTraced(file);
+  const record = traced.origin && createRecorder(traced, withoutTag);
+  let hasMapAsKey = false;
+  const listener = (event: EventType, state: State): void => {
+    record?.(event, state);
+    // js-yaml converts every key to a string.
+    hasMapAsKey ||= event === "close" && "[object Object]" in fieldsOf(state.result);
+  };
   try {
-    const events = parseEvents(traced.text, {});
-    const documents = constructFromEvents(events, { source: traced.text, schema, json: allowsRepeatedKeys });
-    if (traced.origin !== undefined) recordPositions(traced, events, documents, withoutTag);
-    return { documents: documents.filter((document) => document !== null) };
+    const documents = loadAll(traced.text, null, { schema, listener, json: allowsRepeatedKeys });
+    return { documents: documents.filter((document) => document !== null), hasMapAsKey };
   } catch (error) {
     if (!(error instanceof YAMLException)) return { problem: "invalid YAML", cause: "it is nested too deeply" };
     // js-yaml has no error codes, and its reason can end with the name of an alias or a tag, which can be an unquoted password.
     const cause = error.reason.replace(/(?: "| !<|: ).*/s, "");
-    const line = error.mark?.line;
+    const line = (error.mark as YAMLException["mark"] | undefined)?.line;
     return { problem: "invalid YAML", cause, ...(line !== undefined && { line: line + 1 }) };
   }
 }
