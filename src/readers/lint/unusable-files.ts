@@ -4,7 +4,7 @@ import { formatList } from "../../compiler/diagnostics/wording.ts";
 import { limitExceeded } from "../../compiler/link/codes.ts";
 import { fileUnrecognized } from "./codes.ts";
 import { syntaxError } from "../../compiler/syntax/codes.ts";
-import { withoutMark } from "../../compiler/text/decode.ts";
+import { isUnmarkedUtf16, withoutMark } from "../../compiler/text/decode.ts";
 import { lineAt, lineStart } from "../../compiler/text/line-column.ts";
 import type { Source } from "../../compiler/text/source.ts";
 import { maxDaemonFileSize } from "../../support/limits.ts";
@@ -17,9 +17,10 @@ import type { InferredClusters } from "../import/loose-files/infer-clusters.ts";
 import type { InferredHost } from "../import/loose-files/read-host.ts";
 import type { UserFiles } from "../import/loose-files/user-files.ts";
 import { findUnrelatedFormat } from "../import/loose-files/recognize.ts";
-import { classifyUnused, configuresDaemon } from "../import/loose-files/skipped-input.ts";
+import { classifyUnused, configuresDaemon, isDaemonFileName } from "../import/loose-files/skipped-input.ts";
 import { finding } from "./finding.ts";
 import { toSpan } from "./source-span.ts";
+import { reportUtf16 } from "./zoo-cfg/misread-text.ts";
 
 /**
  * Reports the files on the command line from which no daemon was read, such as a Dockerfile, and the syntax errors in Compose
@@ -27,14 +28,20 @@ import { toSpan } from "./source-span.ts";
  */
 export function* reportUnusableFiles(
   files: readonly string[],
-  { clusters, inputs }: InferredClusters,
+  { clusters, inputs, skipped }: InferredClusters,
   sourceOf: (path: string) => Source,
 ): Iterable<Diagnostic> {
   const named = new Set(files);
   const used = new Set(clusters.flatMap(({ hosts }) => hosts.flatMap(({ paths }) => paths)));
   const kinds = new Map(inputs.map(({ path, kind }) => [path, kind]));
   const composeFiles = inputs.filter(({ kind, path }) => kind === "compose" && isComposeName(nameOf(path)));
+  const daemonFiles = [...named, ...skipped.map(({ path }) => path)].filter((path) => isDaemonFileName(nameOf(path)));
+  // Without a byte order mark, such a file isn't decoded, so only its name identifies it. It isn't quoted, because a password
+  // in it couldn't be masked.
+  const inUtf16 = new Set(daemonFiles.filter((path) => !used.has(path) && isUnmarkedUtf16(sourceOf(path).text)));
+  for (const path of inUtf16) yield reportUtf16({ source: { ...sourceOf(path), text: "" }, start: 0, end: 0 });
   for (const path of new Set([...named, ...composeFiles.map((input) => input.path)])) {
+    if (inUtf16.has(path)) continue;
     const source = sourceOf(path);
     const kind = kinds.get(path) ?? findUnrelatedFormat(source.text);
     // A manifest can have an invalid document beside those in use. Apart from syntax errors, a manifest, a Compose file or a

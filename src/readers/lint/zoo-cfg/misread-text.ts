@@ -44,6 +44,11 @@ interface Misreading extends Consequence {
 
 const exits: Consequence = { severity: "error", effect: "ZooKeeper does not start" };
 
+export function reportUtf16(span: Span): Diagnostic {
+  const message = `the file is in UTF-16, so ${exits.effect}`;
+  return finding(textMisread, span, { message, label: "read as ISO-8859-1", help: howToSave });
+}
+
 export function* checkMisreadText(
   configuration: Configuration,
   file: RawFile,
@@ -51,9 +56,7 @@ export function* checkMisreadText(
 ): Iterable<Diagnostic> {
   const { source, encoding } = file;
   if (encoding === "UTF-16") {
-    const span = { source, start: 0, end: source.text.search(/[\r\n]|$/) };
-    const message = `the file is in UTF-16, so ${exits.effect}`;
-    yield finding(textMisread, span, { message, label: "read as ISO-8859-1", help: howToSave });
+    yield reportUtf16({ source, start: 0, end: source.text.search(/[\r\n]|$/) });
     return;
   }
   const bom = encoding === "UTF-8 with a mark" ? byteOrderMark : "";

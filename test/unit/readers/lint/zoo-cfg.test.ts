@@ -28,6 +28,7 @@ test.each<[string | Uint8Array, string]>([
   ],
   [`\uFEFF${zooCfg()}`, "warning zoo.cfg:1 `tickTime` starts with a byte order mark, so ZooKeeper ignores the setting"],
   [utf16(zooCfg()), "error zoo.cfg:1 the file is in UTF-16, so ZooKeeper does not start"],
+  [Buffer.from(zooCfg(), "utf16le"), "error zoo.cfg:1 the file is in UTF-16, so ZooKeeper does not start"],
   [
     zooCfg().replace("2181", "2181\u00a0"),
     "error zoo.cfg:5 the value of `clientPort` contains a non-breaking space, so ZooKeeper does not start",
