@@ -93,9 +93,15 @@ async function run(cli: CliContext, given: Call): Promise<ExitCode> {
   // 4. Print the plan.
   cli.stdout.write(formatPlan(change, baseline, analysis, call));
   // Reviewers read the comment of a pull request, and not the log of its job.
-  if (flags["format"] === "markdown") for (const note of notes) cli.stdout.write(`\nNote: ${prose(note)}.\n`);
+  if (flags["format"] === "markdown")
+    for (const note of [...notes, ...describeAllowed(analysis)]) cli.stdout.write(`\nNote: ${prose(note)}.\n`);
   if (blockingDecisions(change).length > 0) return 1;
   return flags["check"] === true ? checkForChanges(cli, change, baseline) : 0;
+}
+
+function describeAllowed({ allowed }: Analysis): readonly string[] {
+  const codes = new Set(allowed.filter(comparesStates).map(({ code }) => code));
+  return [...codes].map(({ code, title }) => `an \`allow\` comment accepts \`${code}\` (${title})`);
 }
 
 function parseCall(cli: CliContext, { operands, flags }: Call): PlanCall {

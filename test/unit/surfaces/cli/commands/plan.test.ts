@@ -306,6 +306,19 @@ test.each([
   }
 });
 
+test("a comment names the blocked changes that are allowed", async () => {
+  const before = cluster("m[1..3]");
+  const moved = before.replace(
+    "masters on m[1..3]",
+    'masters on m[1..3] { work_dir = "/srv/mesos" } # mesosc: allow state-moved new',
+  );
+  expect(await planned(before, moved, "--format", "markdown")).toContain(
+    "Note: an `allow` comment accepts `state-moved`",
+  );
+  const harmless = cluster("m[1..3]", "m[1..3]", "gc_delay = 3days");
+  expect(await planned(before, harmless, "--format", "markdown")).not.toContain("`allow`");
+});
+
 test("without the key of the last compile, a secret is not compared", async () => {
   const text = cluster("m[1..3]").replace("masters on m[1..3]", 'masters on m[1..3] { cluster = secret("env:PW") }');
   const folder = temporaryFolder({ "c.mesos": text });
