@@ -13,7 +13,7 @@ export const sharedFlags = {
   "--dry-run": "show the plan, but change nothing",
   "--yes": "don't ask; required without a terminal",
   "--allow <consent>": "accept `downtime` or `revert` (repeatable)",
-  "--confirm <ensemble>": "accept losing its data, instead of typing its name (repeatable)",
+  "--confirm <ensemble>": "if the change discards its data, don't ask for its name (repeatable)",
   "--set <name=value>": "set a variable from the list below (repeatable)",
   "--node <selector>": "only these nodes, such as 'zk1,a*' (repeatable)",
   "-o, --output <dir>": "output directory (default: out/ next to the cluster file)",

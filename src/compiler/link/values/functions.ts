@@ -176,7 +176,7 @@ const recovery = "create or restore the file; `mesosc certs --recover` fetches a
 function missingSecret(kind: "env" | "file", name: string, text: string | undefined, reason?: string): Words {
   if (kind === "env") {
     const message = `environment variable \`${name}\` is not set or is empty`;
-    return { message, label: "not set or empty", help: `set it first: \`export ${name}=…\`` };
+    return { message, label: "not set or empty", help: `export \`${name}\` before you run mesosc` };
   }
   const message = `cannot read a secret from file \`${name}\``;
   if (reason !== undefined) return { message: `${message}: ${reason}`, label: "cannot be read" };
