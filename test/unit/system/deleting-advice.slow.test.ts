@@ -56,7 +56,6 @@ const exceptions: Readonly<Record<string, Readonly<Record<string, readonly strin
   },
   "it edits a configuration, and the data stays": {
     "docs/adopt.md": ["delete the comment"],
-    "docs/containers.md": ["delete the file"],
     "docs/replace.md": ["Delete nodes in pairs", "Delete the `ensemble`", "delete everything except the `cluster`"],
     "docs/mesos/operate.md": ["delete it from the cluster file"],
     "manual-deployment.md": ["Delete the files of removed options"],
@@ -76,6 +75,7 @@ const exceptions: Readonly<Record<string, Readonly<Record<string, readonly strin
     "firewall/guard.hbs": ["rm {{guardPath}}"],
   },
   "the files are in the checkout or in a cache, not on a host": {
+    "docs/ansible.md": ["delete `out/.mesosc.sources`"],
     "docs/secrets.md": ["rm --cached"],
     "certs/codes.ts": ["rm --cached"],
     "manual-deployment.md": ["delete the [state file]"],
@@ -83,7 +83,6 @@ const exceptions: Readonly<Record<string, Readonly<Record<string, readonly strin
     "reference/secrets.md": ["delete the output directory"],
     "reference/state.md": ["delete it"],
     "reference/trust.md": ["remove that directory"],
-    "docs/testing.md": ["Delete it"],
     "snapshot-pairs.ts": ["delete it", "delete …", "delete the snapshot"],
     "output-codes.ts": ["delete the file"],
     "commands/compile.ts": ["delete conflicting files", "delete it"],
