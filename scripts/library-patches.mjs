@@ -24,6 +24,22 @@ const patches = [
       ["charCodeToOptimizedIdxMap[charCode]", "255 + ~~(charCode / 255)"],
     ],
   },
+  {
+    // The formatter fills tables of indentation when it is loaded, and mesosc only parses.
+    file: /jsonc-parser.lib.esm.main\.js$/,
+    replacements: [
+      ["import * as formatter from './impl/format';", ""],
+      ["import * as edit from './impl/edit';", ""],
+    ],
+  },
+  {
+    // Only a cluster file with a glob needs fast-glob's 70 modules. An `import` can't be both deferred and synchronous.
+    file: /src.compiler.workspace.glob\.ts$/,
+    replacements: [
+      [`import fastGlob from "fast-glob";`, ""],
+      ["fastGlob.sync(", 'require("fast-glob").sync('],
+    ],
+  },
 ];
 
 /** @type {import("esbuild").Plugin} */
@@ -37,7 +53,7 @@ export const libraryPatches = {
           if (!contents.includes(before)) throw new Error(`${path} lacks \`${before}\`: update or delete its patch`);
           contents = contents.replace(before, after);
         }
-        return { contents };
+        return { contents, loader: "default" };
       });
     }
   },
