@@ -4,7 +4,7 @@ import { isOwnError } from "../../compiler/reporting.ts";
 import { filesBelow } from "../../compiler/workspace/workspace.ts";
 import type { Disk } from "../../support/disk.ts";
 import type { FoundFile } from "../../compiler/link/includes.ts";
-import { resolveReference, readReference } from "../../compiler/workspace/cluster-files.ts";
+import { isOversized, resolveReference, readReference, whyUnreadable } from "../../compiler/workspace/cluster-files.ts";
 import { findMainFiles } from "../../compiler/workspace/main-files.ts";
 import type { ValueSyntax } from "../../compiler/syntax/syntax.ts";
 import type { LoadedTargets } from "../../compiler/targets/load.ts";
@@ -85,6 +85,8 @@ export function createProject({ disk, documents, files, settingsOf, environment,
         file: read,
         nameFile: (path, from) => ({ uri: files.uri(resolveReference(path, from.name, main)), name: path }),
         filesBelow: (directory, from) => filesBelow(disk, resolveReference(directory, from.name, main)),
+        whyUnreadable: (path, from) => whyUnreadable(disk, resolveReference(path, from.name, main)),
+        isOversized: (path, from) => isOversized(disk, resolveReference(path, from.name, main)),
         definitions,
         pem: disk.pem,
       },

@@ -115,6 +115,17 @@ test("for every fixture", async () => {
   expect(await editor.quit()).toBe(0);
 });
 
+test("for a file that exists, but can't be read", async () => {
+  const text =
+    'cluster c { os = debian12 }\nnode z1 at 10.0.0.1\nensemble main on z1 { environment { A = file("data") } }\n';
+  const editor = await startEditor({ "c.mesos": text, "data/file": "" }, { capabilities: byCodePoints });
+  await editor.open("c.mesos", text);
+  await editor.diagnostics("c.mesos");
+  const printed = await checked(editor.folder, "c.mesos");
+  expect(printed[0]?.words).toContain("it is a directory");
+  expect(shownDiagnostics(editor)).toEqual(printed);
+});
+
 test("for the bad example of every code, typed into the good one", async () => {
   const typed = examples.filter(({ kind, texts }) => kind === "bad" && "cluster.mesos" in texts);
   expect(typed.length).toBeGreaterThan(60);
