@@ -57,7 +57,7 @@ describe.skipIf(lacks(...rollouts))("the playbook", () => {
   it("installs an ensemble on hosts without Python, with an install command", async () => {
     await rollOut(
       cluster(4, 70),
-      `--diff -e '${JSON.stringify({ install: { zookeeper: "echo yes >/run/installed" } })}'`,
+      `--diff -e '${JSON.stringify({ mesosc_install: { zookeeper: "echo yes >/run/installed" } })}'`,
     );
     await untilModes(lab, Object.values(e2e.nodes), ["leader", "follower", "follower", "follower"]);
     expect(await outputOf(e2e.nodes.z1, "cat", "/run/installed")).toBe("yes");

@@ -43,7 +43,7 @@ test.each([
   ['{ "exclude": "old" }', 'expected a list of globs for exclude, found "old"', undefined],
   ['{ "exclude": [3] }', 'expected a glob such as "old/**" for exclude[0], found 3', undefined],
   ["[]", "expected an object, found an empty list", undefined],
-  ["{", "invalid JSON: expected a key in double quotes, found the end of the text", undefined],
+  ["{", "invalid JSON: expected `}`, found the end of the text", undefined],
   ["", "invalid JSON: expected a value, found the end of the text", undefined],
 ])("%s: %s", (text, message, help) => {
   expect(read(text).diagnostics.map(inWords)).toMatchObject([{ code: "settings-invalid", message, help }]);

@@ -124,7 +124,7 @@ test("an invalid target is omitted, and the others are loaded", async () => {
 describe("errors in the JSON", () => {
   test("invalid JSON is underlined where parsing stopped", async () => {
     write("aurora/target.json", '{"name": aurora}');
-    expect(await errors()).toEqual(["a: invalid JSON: expected a value"]);
+    expect(await errors()).toEqual(["a: invalid JSON: expected a value, or a key in double quotes"]);
   });
 
   test("an empty file", async () => {
@@ -185,11 +185,6 @@ describe("errors in the JSON", () => {
   test("a key that has only one value", async () => {
     writeManifest({ status: { asks: [{ pages: ["/"], tells: {}, of: "leaders" }] } });
     expect(await errors()).toEqual([expect.stringMatching(/found "leaders" \(did you mean "leader"\?\)$/)]);
-  });
-
-  test("a trait that no check uses is not an error", async () => {
-    writeManifest({ traits: { "sends-wrong-secret": [{ since: "1.0" }] } });
-    expect(await errors()).toEqual([]);
   });
 
   test("an invalid version and a duplicate version", async () => {

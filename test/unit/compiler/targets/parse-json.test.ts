@@ -28,11 +28,11 @@ test("values and keys have spans", () => {
 test.each([
   ["", 0, "expected a value, found the end of the text"],
   ['{"a": 1,}', 8, "expected a key in double quotes"],
-  ["[1 2]", 3, "expected `,` or `]`"],
+  ["[1 2]", 3, "expected `,` or a closing bracket"],
   ['{"a" 1}', 5, "expected `:`"],
-  ['{"a": 1', 7, "expected `,` or `}`, found the end of the text"],
-  ['["a', 1, "unterminated string, or one with a control character or invalid escape sequence"],
-  ["[01]", 2, "expected `,` or `]`"],
+  ['{"a": 1', 7, "expected `}`, found the end of the text"],
+  ['["a', 1, "unterminated string"],
+  ["[01]", 2, "expected `,` or a closing bracket"],
   ["1 2", 2, "expected the end of the text"],
 ])("%j is invalid JSON", (text, start, problem) => {
   expect(parse(text)).toMatchObject({ span: { start }, problem: `invalid JSON: ${problem}` });
