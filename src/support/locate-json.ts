@@ -77,7 +77,9 @@ export function locateJson(text: string, maxDepth: number): JsonNode {
     },
     { disallowComments: true },
   );
-  return open[0]?.children[0] as JsonNode;
+  const root = open[0]?.children[0];
+  if (root === undefined) throw new JsonError(text.length, "expected a value, found the end of the text");
+  return root;
 }
 
 function entriesOf(children: readonly JsonNode[]): readonly JsonEntry[] {
