@@ -12,6 +12,7 @@ from __future__ import annotations
 
 import json
 import os
+from codecs import BOM_UTF16_BE, BOM_UTF16_LE
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -108,7 +109,7 @@ def write(file: Path, state: State) -> None:
 
 def _lines(content: bytes) -> Iterator[tuple[int, str]]:
     """Skips blank lines. Concatenated files can have a byte-order mark on any line."""
-    text = content.decode(json.detect_encoding(content), errors="replace")
+    text = content.decode("utf-16" if content.startswith((BOM_UTF16_LE, BOM_UTF16_BE)) else "utf-8", errors="replace")
     for number, raw in enumerate(text.replace("\r\n", "\n").replace("\r", "\n").split("\n"), 1):
         line = raw.lstrip("\ufeff")
         if line.strip(" \t"):
