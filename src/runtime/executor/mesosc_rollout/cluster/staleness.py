@@ -113,7 +113,9 @@ class Staleness:
             # Equal goals can be written differently (see `is_same_goal`). If both the cluster file and the state file have the
             # deployed goal, the state file keeps its own value, so that it doesn't change.
             is_deployed = is_same_goal(own.goal, goals[0]) and is_same_goal(self.base, goals[0])
-            return Verdict(self.base if is_deployed else goals[0])
+            # After a restore, the state file may be the only evidence that the checkout includes a retained deployment.
+            is_evidence = any(is_same_goal(self.base, each) for each in goals[1:])
+            return Verdict(self.base if is_deployed or is_evidence else goals[0])
         # A deployment is only known to be missing if the state file or Git can be compared with it. Otherwise, a warning remains.
         missed = next((each for each in lacking if self.base != UNKNOWN or (own.commit and each.commit)), None)
         if missed is None:
