@@ -30,7 +30,6 @@ from .contract.modeled import ContractWorld, ModeledHost
 from .contract.player import Player
 from .maintenance import MAINTENANCE_RULES, MaintenanceCampaign
 from .mutations import MUTATIONS, WITNESSES, detect
-from .operators import with_playbook
 from .restore_mutations import RULES
 from .restore_scenario import RestoreCampaign, RestoreSimulation
 from .reverted_fixes import FIXES, violations_without
@@ -53,7 +52,6 @@ def _campaign(request: Request) -> Campaign:
 
 def run(request: Request) -> object:
     campaign = _campaign(request)
-    campaign.compares = request.get("compares", False)
     for change in campaign.changes.values() if "singles" in request else ():
         campaign.run(change, request["singles"], request["pairs"])
     for change in campaign.changes.values() if request.get("abandons") else ():
@@ -71,7 +69,7 @@ def trace(request: Request) -> object:
 
 
 def events(request: Request) -> object:
-    """What the executor reports to `mesosc apply` in the first run of a scenario."""
+    """What the executor reports in the first run of a scenario."""
     return _campaign(request).simulate(Scenario.parse(request["scenario"])).runs[0].events
 
 
@@ -111,8 +109,7 @@ def fixes(_: Request) -> object:
 
 def record(request: Request) -> object:
     """The first run of a scenario, for the real Ansible to repeat."""
-    with with_playbook():
-        simulation = _campaign(request).simulate(Scenario.parse(request["scenario"]))
+    simulation = _campaign(request).simulate(Scenario.parse(request["scenario"]))
     simulation.require_all_faults()
     first = simulation.runs[0]
     replies: dict[str, list[object]] = {}
@@ -122,19 +119,18 @@ def record(request: Request) -> object:
     flags = {name: value for name, value in asdict(first.flags).items() if name != "variables"}
     return {
         "status": first.status,
-        "tasks": first.tasks,
+        "summary": first.output,
         "replies": replies,
-        "state": first.compiled.state,
+        "state": first.project.compiled.state,
         "flags": flags,
     }
 
 
 def run_cases(request: Request) -> object:
-    cases = [
-        (Case(Path(request["folder"], str(number)), request["nodes"]), events)
-        for number, events in enumerate(request["cases"])
+    folder = Path(request["folder"])
+    return [
+        Case(folder / str(number), request["nodes"]).play_all(events) for number, events in enumerate(request["cases"])
     ]
-    return [[case.play(event) for event in events] for case, events in cases]
 
 
 def read(request: Request) -> object:

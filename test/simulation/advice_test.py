@@ -14,7 +14,8 @@ from mesosc_rollout.base.options import PUBLIC, VARIABLES, Options
 
 ROOT = Path(__file__).parents[2]
 RUNTIME = ROOT / "src/runtime"
-SOURCES = [file.read_text() for file in (RUNTIME / "executor").rglob("*.py") if file.name != "advice.py"]
+SHARED = [each for each in (RUNTIME / "executor").rglob("*.py") if "playbook" not in each.relative_to(RUNTIME).parts]
+SOURCES = [file.read_text() for file in SHARED if file.name != "advice.py"]
 DRIVER = (
     r"playbook|[Aa]nsible|\b[Cc]ompile\b|\.yml|mesosc_|mesosc apply|--(limit|tags|forks|node|set|allow|dry-run)\b(?!-)"
 )
@@ -45,8 +46,8 @@ class AdviceTest(unittest.TestCase):
         used = re.findall(
             r"""(?:\b(?:flag|suggested_flag|options\.names|self\._read)\(["']|\[\[variable )(\w+)""", source
         )
-        # Only the playbook advises `confirm`.
-        self.assertEqual(set(used) - {*PUBLIC, "confirm"}, set())
+        # Only the playbook advises the consents.
+        self.assertEqual(set(used) - {*PUBLIC, "confirm", "allow_downtime"}, set())
         self.assertEqual(
             [each for each in re.findall(r"""suggested_flag\(["'](\w+)""", source) if not VARIABLES[each].question], []
         )

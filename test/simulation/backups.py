@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from .host import Archive
 
 if TYPE_CHECKING:
-    from .ansible import Invocation
+    from .invocation import Invocation
     from .session import Session
 
 
@@ -27,7 +27,7 @@ class BackupWatch:
 
     def stopped(self, session: Session) -> None:
         run, world = session.run, session.world
-        if run.compiled.plan.change != self.change:
+        if run.project.plan.change != self.change:
             self.change = ""
         if not self.change or self.earlier:
             return
@@ -38,15 +38,15 @@ class BackupWatch:
         # Without a healthy server, the operator has to skip the backup.
         is_waived = "mesosc_skip_backup" in run.flags.variables and any(host.has_lost_data for host in hosts)
         if not is_waived and not any(not required & ~archive.writes for archive in self.earlier):
-            world.violate("no backup", f"{session.label}, without a backup of the acknowledged writes")
+            world.violate("no backup", f"{session.title}, without a backup of the acknowledged writes")
 
     def finished(self, session: Session) -> None:
         """Called when a command has succeeded."""
         host, world = session.host, session.world
-        if session.run.compiled.plan.change != self.change:
+        if session.run.project.plan.change != self.change:
             return
         if session.name == "back_up" and self.has_changed and self._listed(session.run):
-            world.violate("backup replaced", f"{session.label}, although the change had begun")
+            world.violate("backup replaced", f"{session.title}, although the change had begun")
         if session.name == "revert":
             self.has_changed = False
         if session.name != "change" or session.step.is_fresh(host.name) or host.has_lost_data:
@@ -55,7 +55,7 @@ class BackupWatch:
         was_member = (host.name, name) in self.members
         self.has_changed |= was_member and not world.has_other_faults
         if was_member and name == world.masters.name and name not in {each.service for each in host.archives}:
-            world.violate("no backup", f"{session.label}, without a backup of its replicated log")
+            world.violate("no backup", f"{session.title}, without a backup of its replicated log")
 
     def ended(self, run: Invocation) -> None:
         paths = [archive.path for archive in self._listed(run)]

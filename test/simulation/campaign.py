@@ -7,17 +7,14 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import cache
-from itertools import chain, product, zip_longest
+from itertools import chain, product
 from math import ceil
 from pathlib import Path
-from unittest.mock import patch
 
-from mesosc_rollout.stages.runner import Runner
-
+from . import traces
 from .faults import FROM_THE_START, INTERRUPTION, OF_ONE_HOST, WITHOUT_VICTIM
 from .mesos_faults import kinds_at
 from .moments import START
-from .operators import with_playbook
 from .scenario import REACTIONS, STARTS, Change, Fault, Scenario, Simulation, deployed_world
 from .unobservable import judge
 
@@ -30,8 +27,6 @@ class Campaign:
     def __init__(self, folder: Path, changes: Sequence[Change], seed: str) -> None:
         self.folder, self.seed = folder, seed
         self.changes = {change.name: change for change in changes}
-        self.compares = False
-        """Whether each scenario runs with both drivers."""
         self.counts: Counter[str] = Counter()
         self.failures: list[dict[str, str]] = []
         self.tolerated: list[tuple[str, str]] = []
@@ -57,27 +52,10 @@ class Campaign:
         """Deploys the cluster that a scenario begins with, which is then cached. A patch that follows can't affect it."""
         deployed_world(self.folder, self.changes[scenario.change], scenario.favorite)
 
-    def compare_drivers(self, scenario: Scenario) -> Simulation:
-        """Ansible reaches the hosts outside a play in sequence. The loop has to as well, for a fault to hit the same command."""
-        with with_playbook():
-            expected = self.simulate(scenario)
-        with patch.object(Runner, "at_once", Runner.in_order):
-            simulation = self.simulate(scenario)
-        simulation.world.violations.update(expected.world.violations)
-        # Two operators race for the hosts, and the drivers break ties differently. Only the invariants apply to them.
-        if any(fault.kind.startswith("rival") for fault in scenario.faults):
-            return simulation
-        self.counts["compared"] += 1
-        for playbook, loop in zip_longest(_transcript(expected), _transcript(simulation)):
-            if playbook != loop:
-                simulation.world.violate("drivers differ", f"the playbook: {playbook}; the loop: {loop}")
-                break
-        return simulation
-
     def record(self, scenario: Scenario, *, is_written: bool = False) -> Simulation:
         """A written scenario fails at any dead end, and if one of its faults doesn't happen. A sampled one omits that fault."""
-        is_compared = self.compares and not scenario.is_apply and INTERRUPTION not in str(scenario)
-        simulation = self.compare_drivers(scenario) if is_compared else self.simulate(scenario)
+        simulation = self.simulate(scenario)
+        traces.write(str(scenario), simulation.runs, self.folder)
         self.counts.update(scenarios=1, runs=len(simulation.runs), faults=simulation.injected)
         problems = list((simulation.world.problems if is_written else simulation.world.violations).items())
         if is_written:
@@ -129,8 +107,8 @@ class Campaign:
                 self.record_with(plain, fault, reaction=chance.choice(REACTIONS))
 
     def draws_apply(self, chance: random.Random) -> bool:
-        """Whether the sample of a change uses `mesosc apply`. The playbook has no reviews to compare with."""
-        return not self.compares and chance.random() < 0.5
+        """Whether the sample of a change uses `mesosc apply`."""
+        return chance.random() < 0.5
 
     def _run_sample(self, sample: _Sample, singles: int | None, pairs: int) -> None:
         if singles is None:
@@ -155,7 +133,7 @@ class _Sample:
         self.campaign, self.chance = campaign, chance
         self.base = Scenario(change.name, change.start, favorite=chance.randrange(14), is_apply=is_apply)
         self.plain = campaign.record(self.base)
-        self.leaving = list(self.plain.runs[0].compiled.plan.left)
+        self.leaving = list(self.plain.runs[0].project.plan.left)
         self._faults_at = cache(lambda moment: list(faults_at([moment], self.plain)))
 
     def run_all_single_faults(self) -> None:
@@ -200,13 +178,6 @@ class _Sample:
 
 def _ends_of_turns(simulation: Simulation) -> list[str]:
     return [each for each in simulation.later_moments if each.startswith(("after the change on", "after the stop on"))]
-
-
-def _transcript(simulation: Simulation) -> Iterator[object]:
-    for run in simulation.runs:
-        yield from ((host, session.command) for host, session in run.sessions)
-        yield run.status, run.output
-    yield simulation.operator.project.state
 
 
 def faults_at(moments: Sequence[str], plain: Simulation) -> Iterator[Fault]:

@@ -94,8 +94,8 @@ def _read(directory: Path, path: str) -> bytes:
 class Compiled:
     """A snapshot of an output directory, which later compiles reuse."""
 
-    def __init__(self, directory: Path, plays: list[dict[str, Any]], state: str) -> None:
-        self.plays, self.state = plays, state
+    def __init__(self, directory: Path, state: str) -> None:
+        self.state = state
         project = CompiledOutput(str(directory))
         self.plan = project.plan
         nodes = self.plan.nodes if self.plan.groups else ()
@@ -181,7 +181,7 @@ def compile_in(folder: Path, source: str, state: str, playbook: str = "rollout")
     answer = ask_parent({"compile": str(folder), "playbook": playbook})
     if "error" in answer:
         raise CompileError(answer["error"])
-    return Compiled(folder / "out", answer["plays"], state)
+    return Compiled(folder / "out", state)
 
 
 _compile_once = lru_cache(maxsize=300)(compile_in)

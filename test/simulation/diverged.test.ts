@@ -28,13 +28,13 @@ const cases: Readonly<Record<string, readonly [events: readonly object[], expect
     [deployed, { ...changed, ...follower, variables: { mesosc_confirm: "main" } }],
     { changed: ["change z1", "change z2", "change z3"], ...asks, ...fails(/has finished.*different data/s) },
   ],
-  "`apply` asks for consent": [[deployed, { ...changed, ...follower, isApply: true, isReviewed: true }], asks],
+  "`apply` asks for consent": [[deployed, { ...changed, ...follower, isApply: true }], asks],
   "a run without steps fails": [[deployed, follower], fails(/2 of 3 healthy; z2 has diverged/)],
   "`apply` without steps fails": [
-    [deployed, { ...follower, isApply: true, isReviewed: true }],
+    [deployed, { ...follower, isApply: true }],
     { status: 2, next: saying("resync=z2:zookeeper") },
   ],
-  "a dry run of the playbook passes": [[deployed, { ...follower, check: true }], passes],
+  "so does its dry run": [[deployed, { ...follower, check: true }], fails(/z2 has diverged/)],
   "a joining server is refused": [[deployed, { source: ensemble(5), ...leader }], refused("resync=z1:zookeeper")],
   "the resync of a good server is refused": [
     [deployed, { ...leader, ...resync("z3") }],

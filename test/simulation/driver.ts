@@ -1,22 +1,15 @@
 // Starts the simulation, which is in Python, and compiles its cluster files.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { createInterface } from "node:readline";
-import { load } from "js-yaml";
 import { recommend, type DataCopy } from "../../src/operations/backup/restore/recommend.ts";
-import { memoizeText } from "../../src/support/memoize.ts";
 import { mesosc, type Outcome } from "../helpers/cli.ts";
 import { backupArchive } from "../helpers/backup-archive.ts";
 import { currentRun } from "../helpers/test-run.ts";
 import { writeBlockedProject } from "./blocked-project.ts";
 import { provideCertificates } from "./certificates.ts";
-
-interface Task {
-  readonly "ansible.builtin.import_tasks"?: string;
-  readonly vars?: object;
-}
 
 type Message =
   | { readonly ready: true }
@@ -43,6 +36,8 @@ interface Request extends Readonly<Record<string, unknown>> {
     | "contract"
     | "contract_gaps";
   readonly folder?: string;
+  /** The directory for the traces of traces.py; by default, the variable TRACES. */
+  readonly traces?: string;
 }
 
 /** Boots a host, after a power failure if it is running. Resolves with the `/proc` directory of its init. */
@@ -53,7 +48,7 @@ export async function simulate<Result>(request: Request, boot?: Boot): Promise<R
   const bytecode = { PYTHONPYCACHEPREFIX: join(currentRun().folders[0], "bytecode"), PYTHONDONTWRITEBYTECODE: "" };
   const python = spawn("python3", ["-m", "simulation"], {
     cwd: dirname(import.meta.dirname),
-    env: { ...process.env, ...bytecode, PYTHONHASHSEED: "0" },
+    env: { ...process.env, ...bytecode, PYTHONHASHSEED: "0", TRACES: request.traces ?? process.env["TRACES"] },
     stdio: ["pipe", "pipe", "inherit"],
   });
   const closed = once(python, "close");
@@ -78,23 +73,13 @@ function recommendedIndex({ recommend: found }: Extract<Message, { recommend: un
   return found.findIndex(({ host, path }) => host === recommended?.host && path === recommended.path);
 }
 
-const parseYaml = memoizeText((text) => load(text));
-
-/** Python's standard library can't read YAML, so it gets the plays as JSON, with the tasks that they import. */
 async function compile(folder: string, playbook: string): Promise<object> {
   await provideCertificates(folder);
   const { exitCode, messages } = await (playbook === "restore"
     ? writeRestore(folder)
     : mesosc(["compile", "cluster.mesos", "--format", "ansible"], { folder }));
   const isBlocked = exitCode === 1 && playbook !== "restore" && (await writeBlockedProject(folder));
-  if (exitCode !== 0 && !isBlocked) return { error: messages };
-  const read = (path: string): unknown => parseYaml(readFileSync(join(folder, "out", path), "utf8"));
-  const expand = (task: Task): readonly Task[] => {
-    const path = task["ansible.builtin.import_tasks"];
-    return path === undefined ? [task] : (read(path) as Task[]).map((each) => ({ ...each, vars: task.vars ?? {} }));
-  };
-  const plays = read(`${playbook}.yml`) as readonly { readonly tasks: readonly Task[] }[];
-  return { plays: plays.map((play) => ({ ...play, tasks: play.tasks.flatMap(expand) })) };
+  return exitCode === 0 || isBlocked ? {} : { error: messages };
 }
 
 /** Runs `mesosc restore` with an `ansible-playbook` that does nothing. */

@@ -41,25 +41,25 @@ def check(session: Session) -> None:
     if world.has_rival and session.name == "open_ports" and session.host.service(world.masters.name).deployed:
         # The invariants pause while two runs race, but the ports open all the same.
         admits = admitted(session.host, 5050) if is_restricted(session.host) else ()
-        world.masters.shut_out -= set(admits).intersection(session.run.compiled.plan.masters.members)
+        world.masters.shut_out -= set(admits).intersection(session.run.project.plan.masters.members)
     if session.name not in ("change", "revert", "deliver", "open_ports", "close_ports") or world.has_rival:
         return
     if not any(map(is_restricted, world.hosts.values())):
         return
     _shut_out_masters(session)
-    reached = map(world.host, session.run.store.get("ownership", "value").reached)
+    reached = sorted(session.run.watch.reached, key=lambda host: host.index)
     servers = {host.address: host.services["zookeeper"] for host in reached if "zookeeper" in host.services}
     running = {address: each for address, each in servers.items() if each.pid and each.deployed}
     for source in running.values():
         for _, address, port in source.deployed.peers:
             peer = running[address].host if address in running else None
             if peer and is_restricted(peer) and source.host.name not in admitted(peer, int(port)):
-                world.violate("firewall", f"{peer.name} drops {source.host.name} after {session.label}")
+                world.violate("firewall", f"{peer.name} drops {source.host.name} after {session.title}")
 
 
 def _shut_out_masters(session: Session) -> None:
     """A departed master that boots again would be one more replica, with the same quorum."""
-    world, plan = session.world, session.run.compiled.plan
+    world, plan = session.world, session.run.project.plan
     masters = [world.host(name) for name in plan.masters.members]
     if not masters or not all(map(is_restricted, masters)):
         return
@@ -68,7 +68,7 @@ def _shut_out_masters(session: Session) -> None:
     shut_out = {host.name for host in departed if host.name not in admits}
     for host in departed:
         if host.name in world.masters.shut_out - shut_out and host.service(world.masters.name).is_up:
-            world.violate("readmitted", f"the departed master on {host.name} can connect after {session.label}")
+            world.violate("readmitted", f"the departed master on {host.name} can connect after {session.title}")
     if shut_out != world.masters.shut_out:
         world.masters.shut_out = shut_out
         world.masters.update()

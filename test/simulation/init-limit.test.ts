@@ -25,7 +25,7 @@ const restarted = { status: 0, changed: ["change z1", "change z2", "change z3"] 
 /** The events of table.py, and the result of the last one. */
 const cases: Readonly<Record<string, readonly [events: readonly object[], expected: object]>> = {
   "the playbook refuses to turn snapshots on": [[withDiffs, { ...withSnapshots, ...large }], refused],
-  "`apply` refuses that too": [[withDiffs, { ...withSnapshots, ...large, isApply: true, isReviewed: true }], refused],
+  "`apply` refuses that too": [[withDiffs, { ...withSnapshots, ...large, isApply: true }], refused],
   "a server that is down doesn't get the new files either": [
     [withDiffs, { ...withSnapshots, ...large, stopped: ["z2"] }],
     refused,

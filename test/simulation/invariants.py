@@ -18,11 +18,14 @@ from .quorum import Quorum
 from .unobservable import Action
 
 if TYPE_CHECKING:
-    from .ansible import Invocation
+    from .invocation import Invocation
     from .session import Session
 
 STALE_SECONDS = 60
 """A run that doesn't ask can't observe any fault, so it must not rely on a report of health that is older than this."""
+
+STARTS = ("start", "restart", "replace")
+"""The actions of the steps that start a service with new files."""
 
 PROBING = ("probe", "change", "revert")
 """The commands that end with a health check."""
@@ -57,6 +60,8 @@ class Watch:
         self.gathered: dict[Host, Action] = {}
         self.last_check = self.action()
         """The last health check of any host, or of the cluster."""
+        self.reached: set[Host] = set()
+        """The hosts that have reported their facts."""
         self.unreached: set[Host] = set()
         """The hosts whose `gather` or `release` got no response."""
         self.displaced_on: set[Host] = set()
@@ -97,7 +102,7 @@ class Watch:
         for each in quorums:
             if not each.has_quorum() or not (each in self.responsible or self._has_failing_leader(each)):
                 self.responsible[each] = self.action()
-        is_removed = not any(group.service == service.name for group in self.run.compiled.plan.groups)
+        is_removed = not any(group.service == service.name for group in self.run.project.plan.groups)
         session.has_ended_quorum = model in quorums and not model.has_quorum()
         if session.has_ended_quorum and not (announces_downtime(step) or is_removed):
             message = f"stopping {subject} took away the quorum, in: {step.text}"
@@ -112,10 +117,10 @@ class Watch:
         return any(self.clock.now - each > STALE_SECONDS for each in times)
 
     def _check_permission(self, session: Session, service: Service) -> None:
-        step, violate, compiled = session.step, self.world.violate, self.run.compiled
+        step, violate, compiled = session.step, self.world.violate, self.run.project.compiled
         subject = f"{service.name} on {service.host.name}"
         if self.run.flags.check:
-            violate("check mode", f"{session.label} with --check")
+            violate("check mode", f"{session.title} with --check")
         self._check_readiness(session, service)
         if self.displaced_on and isinstance(self.world.model(service), Quorum):
             violate("two runs", f"{subject} was stopped by a run that had lost its lock")
@@ -157,22 +162,24 @@ class Watch:
                 f"{service.name} on {service.host.name} was stopped, and can't start again",
                 self.action(),
             )
-        if self.run.compiled.plan.install:
+        if self.run.project.plan.install:
             self._check_installed(session)
             return
         if self.has_disrupted or flags.limit or flags.tags or self.found_unhealthy:
             return
-        for step in self.run.store.get("remaining-steps", "value").steps:
-            for host in map(self.world.host, step.hosts if step.kind.starts else ()):
-                if step.service in host.lacks_software:
-                    message = f"{session.label}, although {step.service} can't start on {host.name}"
+        for step in [each for each in self.run.review["steps"] if each["action"] in STARTS]:
+            for host in map(self.world.host, step["hosts"]):
+                if step["subject"] in host.lacks_software:
+                    message = f"{session.title}, although {step['subject']} can't start on {host.name}"
                     violate("late refusal", message, self.action())
 
     def _check_installed(self, session: Session) -> None:
         if session.name == "change" and self.world.last_fault <= 0:
-            requirements = parse_requirements(self.run.compiled.files[f"{session.host.name}/.services/preflight"])
+            requirements = parse_requirements(
+                self.run.project.compiled.files[f"{session.host.name}/.services/preflight"]
+            )
             if any(is_uninstalled(each, session.host) for each in requirements):
-                self.world.violate("unready host", f"{session.label} precedes the installation")
+                self.world.violate("unready host", f"{session.title} precedes the installation")
 
     def finished(self, session: Session, reply: Reply) -> None:
         """Called when a command finishes on the host, even if the reply gets lost."""
@@ -204,6 +211,7 @@ class Watch:
             self.last_check = self.action()
         if session.name == "gather":
             self.gathered[host] = self.last_check
+            self.reached.update([host] if reply else ())
         if session.name in PROBING:
             self.checks[host] = self.last_check
             self.healthy_at.pop(host, None)
@@ -226,13 +234,13 @@ class Watch:
             # A failed run doesn't wait for a daemon that its former supervisor has just started again.
             if run.status != 0 and "has started it again" in run.output and not model.has_quorum():
                 self.clock.sleep(10)
-            if not model.has_quorum() and any(group.service == model.name for group in run.compiled.plan.groups):
+            if not model.has_quorum() and any(group.service == model.name for group in run.project.plan.groups):
                 violate("endless downtime", f"the run has left {model.name} without a quorum", action)
         if run.status == 0 and not run.flags.check and not run.flags.limit and "Still to do" not in run.output:
             self._check_success()
 
     def _check_success(self) -> None:
-        planned = self.run.compiled.final_files()
+        planned = self.run.project.compiled.final_files()
         for host in self.world.hosts.values():
             if not host.is_reachable or host in self.unreached or self.world.has_rival:
                 continue
@@ -251,14 +259,14 @@ class Watch:
         if host in self.checks or problem != "is not healthy":
             return self.checks.get(host, self.last_check)
         # Without a later probe, a voter's health rests on its own facts, and on those of a majority.
-        groups = [each for each in self.run.compiled.plan.groups if each.service == service]
+        groups = [each for each in self.run.project.plan.groups if each.service == service]
         voters = [self.run.host(node) for each in groups for node in each.voters]
         majority = [each for each in self.gathered if each in voters][: len(voters) // 2 + 1]
         checks = [self.gathered.get(each, self.last_check) for each in (host, *majority)]
         return max(checks, key=lambda each: each.replies)
 
     def _check_bundles(self, host: Host) -> None:
-        compiled = self.run.compiled
+        compiled = self.run.project.compiled
         node = next((name for name, address in compiled.plan.nodes.items() if address == host.address), "")
         planned = {
             name: compiled.bundle_scripts[f"{node}/.services/{name}.sh"].digests
@@ -283,7 +291,7 @@ class Watch:
         if service.data and service.data.is_foreign:
             return "has the data of another cluster"
         is_voter = any(
-            service.host.name in each.voters for each in self.run.compiled.plan.groups if each.service == service.name
+            service.host.name in each.voters for each in self.run.project.plan.groups if each.service == service.name
         )
         if self.world.model(service) is self.world.agents and self._is_cut_off(service):
             return "isn't registered"

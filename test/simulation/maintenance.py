@@ -6,20 +6,22 @@ import random
 from dataclasses import replace
 from unittest.mock import patch
 
+from mesosc_rollout.base.advice import maintenance_terms
 from mesosc_rollout.inputs.plan import Plan
-from mesosc_rollout.inputs.types_generated import Maintenance, ReviewEvent
+from mesosc_rollout.inputs.types_generated import Maintenance
 from mesosc_rollout.run import restart_progress, stopped
 from mesosc_rollout.stages.runner import Event
 
-from .ansible import Flags
-from .apply import READING, Apply
+from .apply import Apply
 from .campaign import Campaign, faults_at
 from .faults import repair
 from .host import Service
 from .invariants import Watch
+from .invocation import Flags
 from .mutations import MUTATIONS, Disable, Witness
 from .operators import Operator, holder_for
 from .quorum import Quorum
+from .reviews import READING
 from .scenario import Change, Fault, Scenario, Simulation
 from .session import Session
 
@@ -68,10 +70,10 @@ class MaintenanceWatch(Watch):
         world, model = self.world, self.world.model(service)
         had_quorum = isinstance(model, Quorum) and model.has_quorum()
         if model is world.agents and session.name == "reboot_host" and service.pid and not world.has_other_faults:
-            world.violate("undrained", f"{session.label}, while its agent runs")
+            world.violate("undrained", f"{session.title}, while its agent runs")
         service.stop()
         if had_quorum and not model.has_quorum() and not self.run.review["consents"]:
-            world.violate("no consent", f"{session.label} took away the quorum of {service.name}", self.action())
+            world.violate("no consent", f"{session.title} took away the quorum of {service.name}", self.action())
 
     def ended(self) -> None:
         self.mesos.check_tasks()
@@ -82,7 +84,7 @@ class MaintenanceWatch(Watch):
 
 class Maintain(Apply):
     def _execute(self) -> None:
-        self.watch = MaintenanceWatch(self)
+        self.watch, self.terms = MaintenanceWatch(self), maintenance_terms(self.flags.maintenance["command"])
         super()._execute()
         self.output = "\n".join([*self.events[-1]["summary"], self.events[-1]["next"]]).strip()
 
@@ -91,17 +93,14 @@ class Maintain(Apply):
         for step in event["steps"] if event.get("consents") else ():
             self.world.agents.condemned.update(step["hosts"] if "end all tasks" in step["text"] else ())
 
-    @property
-    def review(self) -> ReviewEvent:
-        return next(each for each in self.events if each["type"] == "review")
-
-    def _check_sessions(self) -> None:
+    def _check_commands(self) -> None:
         """No command that deploys files is in ACTIONS."""
+        approved = next((each for each in self.events if each["type"] == "review"), None)
         for host, session in self.sessions:
             if session.name not in (*READING, "drain", "note_displaced", "note_progress", "release", "note_release"):
-                actions = [step["action"] for step in self.review["steps"] if host in step["hosts"]]
+                actions = [step["action"] for step in approved["steps"] if host in step["hosts"]]
                 if set(actions).isdisjoint(ACTIONS.get(session.name, ())):
-                    self.world.violate("unreviewed change", session.label)
+                    self.world.violate("unreviewed change", session.title)
 
 
 class MaintenanceSimulation(Simulation):

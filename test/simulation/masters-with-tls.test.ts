@@ -8,19 +8,16 @@ import { lacks } from "../helpers/needs.ts";
  * A probe is `[host, seconds, status]`, and the masters in `changed` have restarted.
  */
 const watch = (probes: unknown, changed: string): string => `
-from pathlib import Path
-from tempfile import TemporaryDirectory
 from mesosc_rollout.facts.probe_result import ProbeResult
-from mesosc_rollout.base.store import FileStore
+from mesosc_rollout.base.store import MemoryStore
 from mesosc_rollout.mesos.watch import Watch
-with TemporaryDirectory() as directory:
-    run = Fake(store=FileStore(Path(directory)), plan=Fake(masters=Fake(service="master", members="abc")))
-    watch = Watch(run, 0, None, {(host, "master"): ProbeResult("working") for host in "${changed}"})
-    result = {"failed": [], "read": []}
-    for name, time, status in ${JSON.stringify(probes)}:
-        host = Fake(name=name, probe=lambda _: ProbeResult(status, time), note_errors=lambda _: result["read"].append(name))
-        if watch._find_exit(Fake(host=host)):
-            result["failed"].append(name)`;
+run = Fake(store=MemoryStore(), plan=Fake(masters=Fake(service="master", members="abc")))
+watch = Watch(run, 0, None, {(host, "master"): ProbeResult("working") for host in "${changed}"})
+result = {"failed": [], "read": []}
+for name, time, status in ${JSON.stringify(probes)}:
+    host = Fake(name=name, probe=lambda _: ProbeResult(status, time), note_errors=lambda _: result["read"].append(name))
+    if watch._find_exit(Fake(host=host)):
+        result["failed"].append(name)`;
 
 const exits = (host: string, status: string, seconds: number) => [
   [host, 0, status],

@@ -11,7 +11,7 @@ from .host import Host
 from .moments import START, Moments
 
 if TYPE_CHECKING:
-    from .ansible import Invocation
+    from .invocation import Invocation
     from .scenario import Simulation
     from .world import World
 
@@ -78,7 +78,7 @@ MESOS_FAULTS = {**OF_AGENTS, **OF_FRAMEWORKS, RETURN: _departed_master_returns}
 
 def kinds_at(moment: str, plain: Simulation) -> list[str]:
     """The faults that can affect a run like this one, at that moment."""
-    plan = plain.runs[0].compiled.plan
+    plan = plain.runs[0].project.plan
     kinds = list(OF_AGENTS) if _agent_hosts(plain.world) else []
     if moment == START and any(step.drains for step in plan.steps):
         kinds += OF_FRAMEWORKS
@@ -103,7 +103,7 @@ class MesosWatch:
         run, world, agents = self.run, self.world, self.world.agents
         if world.has_rival:
             return
-        is_accepted = "mesosc_down" in run.flags.variables or not run.compiled.plan.has_state_file
+        is_accepted = "mesosc_down" in run.flags.variables or not run.project.plan.has_state_file
         if not is_accepted and any(each in self.skipped for each in agents.locked_out[self.lockouts :]):
             world.violate("locked out", "the masters reject a running agent that the run has skipped")
         if "(0 tasks left) hasn't finished" in run.output:

@@ -1,6 +1,6 @@
 """Names the moments at which a fault can happen. README.md has the grammar.
 
-A name depends only on the run, the phase and the command that it is about, so other commands can come and go.
+A name depends only on the run, and on the command that it is about and its label, so other commands can come and go.
 """
 
 from __future__ import annotations
@@ -8,15 +8,13 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Callable, Sequence
 
-from mesosc_rollout import tasks
+from mesosc_rollout.inputs.plan import Step
 from mesosc_rollout.inputs.records import BUNDLE
-from mesosc_rollout.run.connection import Command
-from mesosc_rollout.run.run import ROLLBACK, Run
+from mesosc_rollout.run.connection import Command, Label
 
 START = "at the start"
 """Before the first run."""
 FIRST_WORDS = ("at", "before", "during", "after")
-TASKS_BEFORE_STEPS = ("gather", "gather_late", "find_registered", "preflight", "find_steps")
 SUBJECT_IN_WORDS = ("probe", "remove_bundle", "restart_service", "start_service", "stop_service")
 SUBJECT_IN_SCRIPT = ("deliver", "remember")
 
@@ -62,18 +60,30 @@ class RunMoments:
         self.moments, self.title, self.name_of = moments, title, name_of
         self.review = ""
         """Set during a review, to its name."""
+        self._has_ended_survey = False
         self._counts: Counter[object] = Counter()
+        self._steps: dict[int, Step] = {}
+        """The steps that have sent a command, by position."""
 
-    def of_command(self, run: Run, task: str, index: int, host: str, command: Command) -> CommandMoments:
-        phase, turn = self._phase(run, task, index, command.words[0])
+    def end_survey(self) -> None:
+        """The run has listed its steps."""
+        self._has_ended_survey = not self.review
+
+    def of_command(self, host: str, command: Command, label: Label) -> CommandMoments | None:
+        """The commands that only read details for a message have no moments."""
+        word = command.words[0]
+        if word in ("drift", "errors_since_change") or (word == "probe" and label.phase in ("survey", "release")):
+            return None
+        if label.phase == "step" and label.turn:
+            self._steps[label.position] = label.step
+        phase, turn = self._phase(label, word)
         subject = _subject(command)
-        subject = f" of {subject}" if subject and not (task in tasks.IN_STEPS and subject in phase) else ""
-        name = f"{command.words[0]}{subject} on {self.name_of(host)}"
-        is_own_turn = task in tasks.IN_STEPS and host in run.scope.batch
-        place = phase if is_own_turn else phase + turn
+        subject = f" of {subject}" if subject and not (label.phase == "step" and subject in phase) else ""
+        name = f"{word}{subject} on {self.name_of(host)}"
+        place = phase if host in label.turn else phase + turn
         self._counts[name, place] += 1
         boundaries = []
-        if task not in TASKS_BEFORE_STEPS and not self.review and run.remaining_steps.get() and self._is_first("steps"):
+        if self._has_ended_survey and self._is_first("steps"):
             boundaries.append("after the survey")
         if phase and not self.review and self._is_first(phase + turn):
             boundaries.append(f"before {phase}{turn}")
@@ -86,26 +96,35 @@ class RunMoments:
         self._counts[key] += 1
         return self._counts[key] == 1
 
-    def _phase(self, run: Run, task: str, index: int, command: str) -> tuple[str, str]:
-        """The step or the health check that a task belongs to, and the host whose turn it is."""
+    def _phase(self, label: Label, command: str) -> tuple[str, str]:
+        """The step or the health check that a command belongs to, and the host whose turn it is."""
         if self.review:
             return self.review, ""
-        if task in tasks.IN_STEPS and run.scope.batch:
-            first = run.scope.batch[0]
-            return _step_name(run, index, [first]), f" on {self.name_of(first)}"
-        if task in tasks.BETWEEN_STEPS and index == 0:
+        if label.turn:
+            return self._step_name(label, label.turn[:1]), f" on {self.name_of(label.turn[0])}"
+        if label.phase == "check" and label.step is None:
             return "the first check", ""
-        if task in tasks.BETWEEN_STEPS:
-            hosts = run.step(index - 1).hosts
+        if label.phase == "check":
+            hosts = label.step.hosts
             only = f" on {self.name_of(hosts[0])}" if len(hosts) == 1 else ""
-            return f"the check after {_step_name(run, index - 1, hosts)}{only}", ""
-        if task in ("check_rollback", "watch_rollback"):
+            return f"the check after {self._step_name(label, hosts)}{only}", ""
+        if label.phase == "recovery":
             return "the check after the rollback", ""
-        if task == "undo":
-            return "the undo", ""
-        # Any task may read a host. That must not rename the reads of another task.
-        is_read = command in ("gather", "probe") and task not in ("gather", "gather_late")
-        return f"the {task} task" if is_read else "", ""
+        # Any phase may read a host. That must not rename the reads of another phase.
+        is_read = command in ("gather", "probe") and label.phase != "survey"
+        return f"the {label.phase}" if is_read or label.phase == "undo" else "", ""
+
+    def _step_name(self, label: Label, hosts: Sequence[str]) -> str:
+        """Only the earlier steps that do the same to one of these hosts count."""
+        step = label.step
+        earlier = [
+            each
+            for position, each in self._steps.items()
+            if position < label.position
+            and (each.action, each.service) == (step.action, step.service)
+            and not each.host_set.isdisjoint(hosts)
+        ]
+        return the(len(earlier) + 1, f"{step.action} of {step.service or 'leftovers'}")
 
 
 class CommandMoments:
@@ -142,17 +161,6 @@ def the(count: int, noun: str) -> str:
 def _ordinal(count: int) -> str:
     suffix = "th" if 11 <= count % 100 <= 13 else {1: "st", 2: "nd", 3: "rd"}.get(count % 10, "th")
     return f"{count}{suffix}"
-
-
-def _step_name(run: Run, index: int, hosts: Sequence[str]) -> str:
-    """Only the earlier steps that do the same to one of these hosts count."""
-    step = run.step(index)
-    earlier = [
-        each
-        for each in (() if index == ROLLBACK else run.rollout.steps[:index])
-        if (each.action, each.service) == (step.action, step.service) and not each.host_set.isdisjoint(hosts)
-    ]
-    return the(len(earlier) + 1, f"{step.action} of {step.service or 'leftovers'}")
 
 
 def _subject(command: Command) -> str:

@@ -5,20 +5,19 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Sequence
-from contextlib import AbstractContextManager
 from dataclasses import replace
 from pathlib import Path
-from unittest.mock import patch
 
 from mesosc_rollout.base.advice import Advice
 from mesosc_rollout.facts.lock import Holder
 from mesosc_rollout.stages.member_table import MANUAL
 
 from . import procedures
-from .ansible import Flags, Invocation
-from .apply import Apply, Deployment
+from .apply import Deployment
 from .compiler import LoadedProject, compile_cached
 from .host import Service
+from .invocation import Flags, Invocation
+from .playbook import Playbook
 from .restore_invariants import RestoreWatch
 from .world import DEAD_END, World
 
@@ -27,17 +26,14 @@ REPAIRS = ("resync", "restart", "full_restart", "skip_backup", "clients_updated"
 """The variables that an operator sets on advice. The others override a safety check."""
 LASTING = ("mesosc_resync", "mesosc_skip_backup", "mesosc_unsafe", "mesosc_clients_updated")
 """The advice is to add a variable, so these stay in the command."""
+CONSENTS = {"mesosc_revert": True, "mesosc_allow_downtime": True, "mesosc_confirm": "main,masters"}
+"""Operators agree to every plan. Colleagues revert each other on purpose, which must be as safe as any other change."""
 PROCEDURES = ("start", "former_hosts", "voters", "restore", "restore_log")
 
 
 def holder_for(name: str, world: World) -> Holder:
     """All runs of one operator have the same PID, so the earlier ones count as exited."""
     return Holder(name, 1, name, f"{world.next_number():08}")
-
-
-def with_playbook() -> AbstractContextManager[object]:
-    """Otherwise, operators use the playbook only for the flags that `mesosc apply` doesn't have."""
-    return patch(f"{__name__}.Apply", Invocation)
 
 
 class Operator:
@@ -63,13 +59,10 @@ class Operator:
 
     def prepare(self, flags: Flags) -> Invocation:
         self.world.log(f"{self.name} rolls out with {flags}")
-        # Colleagues revert each other on purpose, which must be as safe as any other change.
-        flags = replace(flags, variables={**flags.variables, "mesosc_revert": True, "mesosc_confirm": "main,masters"})
+        flags = replace(flags, variables={**flags.variables, **CONSENTS})
         arguments = (self.name, self.world, self.project, holder_for(self.name, self.world), flags)
-        if flags.check or flags.tags or flags.needs_playbook:
-            self.runs.append(Invocation(*arguments))
-        else:
-            self.runs.append(Deployment(self._plan_again, *arguments) if self.uses_apply else Apply(*arguments))
+        uses_apply = self.uses_apply and not (flags.check or flags.tags or flags.needs_playbook)
+        self.runs.append(Deployment(self._plan_again, *arguments) if uses_apply else Playbook(*arguments))
         return self.runs[-1]
 
     def _plan_again(self) -> LoadedProject:
@@ -216,7 +209,7 @@ def _remedies_for_blockers(run: Invocation) -> list[Advice]:
     )
     for found in filter(None, (re.search(each, run.output) for each in patterns)):
         kept, later = (re.split(", | and ", found.groupdict().get(name) or "") for name in ("kept", "later"))
-        planned = next(each.voters for each in run.compiled.plan.groups if each.service == found[1])
+        planned = next(each.voters for each in run.project.plan.groups if each.service == found[1])
         voters = [each for each in (*kept, *planned) if each and each not in later]
         # For an even number of voters, the compiler's advice is to remove one.
         is_accepted = len(voters) % 2 or _allowed_codes(run)

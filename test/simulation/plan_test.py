@@ -11,7 +11,7 @@ from mesosc_rollout.inputs.plan import Plan, parse_plan
 REQUIRED = {
     **dict.fromkeys(("mesosc", "cluster", "inventory", "change", "registrar"), "text"),
     **{key: {} for key in ("nodes", "left", "imported")},
-    **{key: [] for key in ("steps", "outline", "groups")},
+    **{key: [] for key in ("steps", "outline", "groups", "tags")},
     "problems": ["unsafe"],
     "isKnown": True,
     "mayDisconnect": False,

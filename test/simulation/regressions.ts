@@ -862,7 +862,7 @@ export const regressions: readonly Regression[] = [
   // The model kept a master shut out, although a rival's run had opened the ports for it.
   {
     scenarios: [
-      "firewall, masters: 2 stay, 1 join, 1 leave / plan with apply / leader 2 / rival-unlocks-and-reverts before the probe of zookeeper on z2 in the update_bundles task / revert",
+      "firewall, masters: 2 stay, 1 join, 1 leave / plan with apply / leader 2 / rival-unlocks-and-reverts before the probe of zookeeper on z2 in the bundles / revert",
     ],
   },
   // The advice for a former master that returns has to work after a revert too.
@@ -1006,7 +1006,7 @@ export const restoreRegressions: readonly Regression[] = [
   // The restore succeeded although its last health check had failed.
   {
     scenarios: [
-      "restore: more servers / plan / leader 12 / j1 dies at the start / power-fails before the 7th probe of zookeeper on j2 in the restore task in the 2nd run / rollout",
+      "restore: more servers / plan / leader 12 / j1 dies at the start / power-fails before the 7th probe of zookeeper on j2 in the restore in the 2nd run / rollout",
     ],
   },
   // Removing a former server after the restore needs no software on the others.
@@ -1032,7 +1032,7 @@ export const restoreRegressions: readonly Regression[] = [
   // If a restore has left no trace, only the controller's clock gives the next one a higher epoch.
   {
     scenarios: [
-      "restore: fewer servers / plan with apply / leader 0 / s1 is-reinstalled before the 5th probe of zookeeper on s1 in the restore task / wait",
+      "restore: fewer servers / plan with apply / leader 0 / s1 is-reinstalled before the 5th probe of zookeeper on s1 in the restore / wait",
       "restore: new hosts, and the old ones are destroyed / plan with apply / leader 12 / backup-is-corrupt at the start / j3 dies at the start / j3 returns before the probe of zookeeper on j2 in the undo in the reaction / j2 fills-disk before the restore_stage on j1 in the 2nd reaction / repeat",
     ],
   },

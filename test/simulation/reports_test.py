@@ -68,7 +68,7 @@ class ProbeResults(unittest.TestCase):
 
     def test_advice_cites_no_step_that_the_review_omits(self) -> None:
         plan = SimpleNamespace(outline=[{"text": "stop z1"}, {"text": "start z4"}, {"text": "restart"}])
-        run = SimpleNamespace(plan=plan, scope=SimpleNamespace(has_review=True))
+        run = SimpleNamespace(plan=plan)
         with patch.object(clients, "planned_numbers", lambda _: SimpleNamespace(get=lambda: [2, 3, 3])):
             self.assertEqual(clients.citations(run, "the rollout"), ["the rollout", "step 1", 'the step "restart"'])
 

@@ -27,14 +27,6 @@ describe.skipIf(lacks("python3"))("a restore", scale > 1 ? { timeout: 0 } : {}, 
     expect(outcome.counts["faults"]).toBeGreaterThan(0);
   });
 
-  test("sends the same commands through the loop and through the playbook", async () => {
-    const changes = restores.filter((_, index) => scale > 1 || (index + seed) % 5 === 0);
-    const sample = { changes, singles: 0, pairs: Math.min(Math.ceil(scale / 5), 50), compares: true };
-    const outcome = await simulate<Outcome>({ do: "run", ...request(), ...sample });
-    printOutcome("restores with both drivers", outcome);
-    expect(outcome.failures).toEqual([]);
-  });
-
   test("fails the simulation without any one of its safety rules", async () => {
     expect(await simulate({ do: "mutate", ...request() })).toMatchInlineSnapshot(`
       {
@@ -59,7 +51,6 @@ describe.skipIf(lacks("python3"))("a restore", scale > 1 ? { timeout: 0 } : {}, 
   test("explains why it can't proceed, and what the operator has to do next", async () => {
     const expected = {
       "the same hosts / limit / leader 0": "can't run with --limit",
-      "fewer servers / limit / leader 0": "can't run with --limit",
       "the same hosts / plan / leader 0 / s3 dies at the start": "add -e mesosc_down=s3",
       "five servers / plan / leader 0 / s4 dies at the start / s5 dies at the start": "update s5 from its old logs",
       "a clone / plan / leader 0 / s3 dies at the start": "an unrelated history",

@@ -66,13 +66,13 @@ class RestoreWatch(Watch):
     def stop(self, session: Session, service: Service) -> None:
         run = self.run
         if run.flags.check or not run.flags.variables.get("mesosc_confirm_restore"):
-            self.world.violate("unconfirmed", f"{session.label} without a confirmation")
+            self.world.violate("unconfirmed", f"{session.title} without a confirmation")
         unready = [host.name for host in self.world.hosts.values() if host.lacks_software]
         if session.name == "stop":
             # A former server that returns after the restore is removed without a restart of the others.
             unready = [host for host in unready if not self.world.host(host).service(service.name).is_healthy]
-        if service.pid and set(unready) & set(run.compiled.plan.nodes):
-            message = f"{session.label}, although the server can't start on {unready[0]}"
+        if service.pid and set(unready) & set(run.project.plan.nodes):
+            message = f"{session.title}, although the server can't start on {unready[0]}"
             self.world.violate("late refusal", message, self.action())
         if session.shell.predecessor_pid(service) and service.predecessor.is_disabled:
             service.kill()

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from unittest.mock import patch
 
+from mesosc_rollout.playbook import request
 from mesosc_rollout.restore import restore_tasks, undo
 from mesosc_rollout.restore.old_servers import OldServers
 from mesosc_rollout.restore.restore_steps import RestorePlanner
@@ -15,7 +16,7 @@ from .restore_commands import RestoreShell
 SAME, MOVED = "restore: the same hosts", "restore: new hosts, and the old ones run"
 
 RULES: dict[str, tuple[Disable, Witness]] = {
-    "confirmation": (returning(RestorePlanner, "require_request"), Witness(SAME, (), start="unconfirmed")),
+    "confirmation": (returning(request, "_require_confirmed_restore"), Witness(SAME, (), start="unconfirmed")),
     "resume": (returning(RestorePlanner, "resumed_epoch"), Witness(SAME, ())),
     "new_epoch": (returning(RestorePlanner, "new_epoch", 2), Witness(SAME, ())),
     "late_server": (returning(RestorePlanner, "is_late", False), Witness(SAME, ("s3 dies",))),

@@ -11,11 +11,11 @@ from unittest.mock import patch
 from mesosc_rollout.restore import restore_steps
 from mesosc_rollout.restore.start_failures import DATA, HEAP
 
-from .ansible import Flags, Invocation
 from .campaign import Campaign, victims_in
 from .compiler import CompileError
 from .faults import FAULTS, INTERRUPTION, is_reinstalled, repair
 from .invariants import records_in
+from .invocation import Flags, Invocation
 from .moments import START
 from .operators import LOCK_LEASE
 from .restore_invariants import RestoredEnsemble

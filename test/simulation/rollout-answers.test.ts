@@ -50,17 +50,23 @@ interface Event {
   readonly historyEdit?: readonly [from: string, to: string];
   /** Restores a backup with `source`, instead of rolling it out. */
   readonly restores?: true;
-  /** Uses the loop of `mesosc apply` instead of the playbook. */
+  /** Runs `mesosc apply`, with a review and then its approval, instead of the playbook. */
   readonly isApply?: boolean;
-  /** With `isApply`: a review without the lock comes first. */
-  readonly isReviewed?: boolean;
-  /** With `isApply`: false if the command lacks `--allow downtime`. */
+  /** First runs the playbook with --check on a copy of the hosts, for `checkStatus`. */
+  readonly isChecked?: boolean;
+  /** False if the operator gives no consent to downtime. */
   readonly allowsDowntime?: false;
 }
 
 interface Result {
   readonly status: number | null;
+  /** The summary. */
   readonly output: string;
+  /** What the playbook prints while it runs. */
+  readonly progress: string;
+  readonly checkStatus: number | null;
+  /** Whether the run has failed before its first action. */
+  readonly isRefused: boolean;
   /** The disruptive commands and their hosts. */
   readonly changed: readonly string[];
   /** The pulls of images among those commands, in their order. */
@@ -133,7 +139,7 @@ const saying = (text: string): { readonly output: string } => ({ output: expect.
 const refused = (text: string): Partial<Result> => ({ status: 2, changed: [], ...saying(text) });
 
 const keepingDrift: Event = { variables: { mesosc_keep_drift: true } };
-const reviewed: Event = { isApply: true, isReviewed: true };
+const reviewed: Event = { isApply: true };
 const unconsenting: Event = { ...reviewed, allowsDowntime: false, after: 60 };
 const fullRestart: Event = { ...unconsenting, variables: { mesosc_full_restart: "zookeeper" } };
 const z3IsOff = { z3: { has_ssh: false } };
@@ -399,7 +405,7 @@ const cases: Readonly<Record<string, Case>> = {
   "a firewall closes after servers have left": [[firewalled("12345"), threeRestricted], admitting("123")],
   "a firewall is unchanged by --check": [
     [threeRestricted, { ...firewalled("124"), check: true }],
-    { ...delivered(), ...saying("Would do: c-firewall: close ports") },
+    { ...delivered(), ...saying("Would do: step 7 of 8: c-firewall: close ports") },
   ],
   "a firewall that --limit leaves closed holds back the steps": [
     [threeRestricted, { ...firewalled("12345"), limit: ["z4", "z5"] }],
@@ -465,7 +471,9 @@ const cases: Readonly<Record<string, Case>> = {
     {
       ...unchanged,
       bundles: all.map((host) => `open_ports ${host}`),
-      ...matching(/has paused[^]*solr must change after step 1 and before step 2.*mesosc_clients_updated=solr/),
+      ...matching(
+        /has paused[^]*solr must change after the step "c-firewall.*" and before step 2.*mesosc_clients_updated=solr/,
+      ),
     },
   ],
   "a review cites its own step numbers, and quotes a completed step": [
@@ -511,7 +519,7 @@ const cases: Readonly<Record<string, Case>> = {
   ],
   "a later run doesn't warn clients about completed steps": [
     [...replacements.slice(0, 2), { check: true }],
-    matching(/^No changes(?![^]*step \d)/),
+    matching(/^(?![^]*step \d)[^]*No changes/),
   ],
   "a variable that resembles one of mesosc's gets a warning": [
     [deployed, { variables: { mesosc_restarts: "zookeeper" } }],
@@ -542,7 +550,7 @@ const cases: Readonly<Record<string, Case>> = {
     { status: 0, bundles: ["remove_bundle 10.0.0.4", "remove_bundle 10.0.0.5"], recordedBundles: all },
   ],
   "a departed host is contacted until its bundle is removed": [
-    [fiveServers, { ...backedUp, tags: ["zookeeper"], limit: all }, {}],
+    [fiveServers, { ...backedUp, killed: "before the remove_bundle of zookeeper-backup on z4" }, {}],
     { status: 0, bundles: ["remove_bundle 10.0.0.4", "remove_bundle 10.0.0.5"], recordedBundles: all },
   ],
   "a drifted bundle is repaired": [
@@ -554,7 +562,7 @@ const cases: Readonly<Record<string, Case>> = {
     {
       ...delivered(),
       keptState: true,
-      ...saying("Would do: zookeeper-backup: remove on z1, z2 and z3, without a restart"),
+      ...saying("Would do: step 1 of 1: zookeeper-backup: remove on z1, z2 and z3, without a restart"),
     },
   ],
   "--limit leaves the other hosts' bundles for later": [
@@ -919,20 +927,20 @@ const cases: Readonly<Record<string, Case>> = {
   ],
   "a dry run only lists the services to enable": [
     [deployed, { hosts: { z2: { disabled: ["zookeeper"] } }, check: true }, { check: true }],
-    { ...unchanged, ...saying("Would do: zookeeper: enable at boot on z2, without a restart") },
+    { ...unchanged, ...saying("Would do: step 1 of 1: zookeeper: enable at boot on z2, without a restart") },
   ],
   "preflight names all findings at once, and changes nothing": [
     [deployed, { source: changed, hosts: { z1: broken, z2: unmounted, z3: broken } }],
     {
       ...{ status: 2, changed: [], locked: [], keptState: true },
       ...matching(
-        /^Preflight failed on z1, z2 and z3:\nz1, z3: .*cluster.mesos:3\]. Remedy: .*\nz2: \/data .*mount-missing/,
+        /^Preflight failed on z1, z2 and z3:\nz1, z3: .*cluster.mesos:3\]. Remedy: .*\nz2: \/data .*mount-missing/m,
       ),
     },
   ],
   "--check reports the steps and the findings, and fails": [
     [deployed, { source: changed, check: true, hosts: { z2: unmounted } }],
-    { status: 2, ...matching(/^Would do: .*\nPreflight failed on z2:/) },
+    { status: 2, ...matching(/^Would do: .*\nPreflight failed on z2:/m) },
   ],
   "an error on a host without a step is a warning": [
     [deployed, { source: cluster("on z1 { maxClientCnxns = 99 }"), hosts: { z2: unmounted } }],
@@ -944,7 +952,7 @@ const cases: Readonly<Record<string, Case>> = {
   ],
   "a host that leaves needs nothing": [
     [{ source: cluster("", "c", "z[1..5] at 10.0.0.[1..5]") }, { source: cluster(), hosts: { z4: broken } }],
-    { status: 0, ...matching(/^(?![^]*Warning)[^]*Removed zookeeper on 10.0.0.4/) },
+    { status: 0, ...matching(/^(?![^]*Warning)[^]*Removed zookeeper on z4/) },
   ],
   "an unknown result is a warning": [
     [deployed, { source: changed, hosts: { z2: { outcomes: { mount: "unknown no fstab" } } } }],
@@ -994,8 +1002,14 @@ const cases: Readonly<Record<string, Case>> = {
     refused("Preflight failed on z2:"),
   ],
   "a clock that differs from the others is a warning": [
-    [deployed, { hosts: { z1: { clock_offset: 3600 }, z2: { clock_offset: 3600 }, z3: { clock_offset: 3540 } } }],
-    { ...unchanged, ...matching(/healthy[^\n]*\nWarning: z3: the clock is 60 s behind the other hosts[^\n]*$/) },
+    [
+      deployed,
+      {
+        source: changed,
+        hosts: { z1: { clock_offset: 3600 }, z2: { clock_offset: 3600 }, z3: { clock_offset: 3540 } },
+      },
+    ],
+    { ...restarted, ...matching(/healthy[^\n]*\nWarning: z3: the clock is 60 s behind the other hosts[^\n]*$/) },
   ],
   "an allowed finding is not reported": [
     [
@@ -1329,7 +1343,7 @@ const cases: Readonly<Record<string, Case>> = {
       deployed,
       { source: cluster("ids = { z4: 1, z5: 2, z6: 3 }", "c", "z[4..6] at 10.0.0.[4..6]").replace("main", "other") },
     ],
-    refused("The data of main on 10.0.0.1, 10.0.0.2 and 10.0.0.3 is abandoned"),
+    refused("The data of main on z1, z2 and z3 is abandoned"),
   ],
   "so does replacing all its unreachable servers": [
     [
@@ -1340,7 +1354,7 @@ const cases: Readonly<Record<string, Case>> = {
         variables: { mesosc_unsafe: true, mesosc_down: "10.0.0.1" },
       },
     ],
-    refused("zookeeper starts without the data of main on 10.0.0.1"),
+    refused("zookeeper starts without the data of main on z1"),
   ],
   "a removal begins and ends with a backup, and says where the data stays": [
     [backedUp, abandoned],
@@ -1506,11 +1520,36 @@ const cases: Readonly<Record<string, Case>> = {
     [deployed, { ...reviewed, problems: ["Kafka loses its state."], variables: { mesosc_unsafe: true } }],
     unchanged,
   ],
+  "the playbook requires consent to downtime": [
+    [deployed, { source: cluster("electionPort = 3999"), allowsDowntime: false }],
+    { ...refused("run the playbook again with -e mesosc_allow_downtime=true"), locked: [] },
+  ],
+  "`unsafe` includes the consent to downtime": [
+    [deployed, { source: cluster("electionPort = 3999"), allowsDowntime: false, variables: { mesosc_unsafe: true } }],
+    { status: 0 },
+  ],
+  "the playbook lists its steps, and then reports each action": [
+    [deployed, { source: changed }],
+    { progress: expect.stringMatching(/^To do: step 1 of 1: .*\n[^]*^started .* z2 .*\ndone .* z2 /m) as string },
+  ],
+  "an unknown tag is an error": [
+    [deployed, { source: changed, tags: ["zookeper"] }],
+    refused("Unknown tag zookeper. Did you mean zookeeper?"),
+  ],
+  "the playbook skips an unreachable host that needs no change": [[deployed, { hosts: z3IsOff }], unchanged],
+  "so does apply": [[deployed, { ...reviewed, hosts: z3IsOff }], unchanged],
   "a read-only project": [
     [deployed, { source: changed, isReadOnly: true }],
     { ...restarted, ...saying("can't be written (Read-only file system)") },
   ],
 };
+
+function withCheckIfLast(event: Event, index: number, events: readonly Event[]): Event {
+  const isRollout = !event.isApply && !event.check && !event.restores && event.killed === undefined;
+  // A dry run writes nothing, so it can't detect that the lock can't be written.
+  const isWritable = !JSON.stringify(event.hosts ?? {}).includes("is_writable");
+  return { ...event, isChecked: isRollout && isWritable && index === events.length - 1 };
+}
 
 describe.skipIf(lacks("python3"))("the executor", () => {
   const folder = temporaryFolder({}, afterAll);
@@ -1518,7 +1557,20 @@ describe.skipIf(lacks("python3"))("the executor", () => {
 
   beforeAll(async () => {
     const nodes = Object.fromEntries([1, 2, 3, 4, 5, 6].map((number) => [`z${number}`, `10.0.0.${number}`]));
-    results = await simulate({ do: "run_cases", folder, nodes, cases: Object.values(cases).map(([events]) => events) });
+    const runs = Object.values(cases).map(([events]) => events.map(withCheckIfLast));
+    results = await simulate({ do: "run_cases", folder, nodes, cases: runs });
+  });
+
+  test("--check fails if the playbook is refused, and passes if the playbook succeeds", () => {
+    const checked = Object.keys(cases).flatMap((name, index) => {
+      const result = results[index]?.at(-1);
+      return typeof result?.checkStatus === "number" ? [{ name, ...result }] : [];
+    });
+    const differing = checked.filter(
+      (each) => (each.isRefused || each.status === 0) && each.checkStatus !== each.status,
+    );
+    expect(checked.length).toBeGreaterThan(150);
+    expect(differing.map(({ name, output }) => ({ name, output }))).toEqual([]);
   });
 
   test.for(Object.entries(cases).map(([name, [, expected]], index) => ({ name, expected, index })))(

@@ -6,7 +6,7 @@ import { lacks } from "../helpers/needs.ts";
 import { simulate } from "./driver.ts";
 import { caRotations, securityChanges, typicalRollouts } from "./inputs.ts";
 import { changesIn } from "./named-changes.ts";
-import { batchesOf, expectNoFailures, sampleOf, sampleSize, scale, suiteOptions, type Outcome } from "./samples.ts";
+import { batchesOf, expectNoFailures, sampleSize, suiteOptions, type Outcome } from "./samples.ts";
 
 const { SCENARIO: traced } = process.env;
 const batches = batchesOf(typicalRollouts.filter(({ service }) => service === "zookeeper"));
@@ -14,14 +14,6 @@ const batches = batchesOf(typicalRollouts.filter(({ service }) => service === "z
 describe.skipIf(lacks("python3"))("the executor", suiteOptions, () => {
   test.each(batches)("keeps the invariants in typical changes: %s", async (title, changes) => {
     await expectNoFailures(title, { changes, ...sampleSize(8, 3) });
-  });
-
-  test("sends the same commands through the loop and through the playbook", async () => {
-    // CI has a quarter of the changes.
-    const count = Math.ceil(scale / 4);
-    const [singles, pairs] = scale === Infinity ? [50, 20] : [count, count];
-    const changes = sampleOf(typicalRollouts, 10 * scale);
-    await expectNoFailures("both drivers", { changes, singles, pairs, compares: true });
   });
 
   test.each(caRotations)("keeps the invariants with $name", async (change) => {

@@ -10,13 +10,13 @@ from dataclasses import dataclass
 from functools import lru_cache, partial
 from pathlib import Path
 
-from .ansible import Flags, Invocation
 from .backups import BackupWatch
 from .clock import Fork
 from .compiler import CompileError, compile_cached
 from .faults import FAULTS, FROM_THE_START, INTERRUPTION, can_happen, repair
 from .host import Predecessor
 from .invariants import records_in
+from .invocation import Flags, Invocation
 from .moments import FIRST_WORDS, START, Moments
 from .operators import Operator
 from .restore_invariants import RestoredEnsemble

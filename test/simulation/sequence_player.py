@@ -15,10 +15,10 @@ from unittest.mock import patch
 
 from mesosc_rollout.decisions.returning_data import ReturningData
 
-from . import procedures
-from .ansible import Flags, Invocation
+from . import procedures, traces
 from .compiler import CompileError
 from .host import Host
+from .invocation import Flags, Invocation
 from .maintenance import Maintain, request_for
 from .mutations import Disable
 from .operators import Operator, holder_for
@@ -146,7 +146,7 @@ class SequencePlayer:
         operator = self.operator
         operator.compile()
         self.world.log(f"{operator.name} runs {line} with {flags.variables}")
-        flags = replace(flags, maintenance=request_for(line, operator.project.plan))
+        flags = replace(flags, maintenance=request_for(line, operator.project.plan), is_reviewed=False)
         run = Maintain(operator.name, self.world, operator.project, holder_for(operator.name, self.world), flags)
         operator.runs.append(run)
         run.run()
@@ -273,6 +273,7 @@ def run_sequences(request: dict[str, Any]) -> object:
     for number, sequence in enumerate(chosen):
         with FIXES[reverted]() if reverted else nullcontext():
             player = _judged(Path(request["folder"]), sequence, is_traced=request.get("isTraced", False))
+        traces.write(f"{sequence} without {reverted}", player.runs, Path(request["folder"]))
         counts.update(player.counts, sequences=1, runs=len(player.runs))
         tolerated += [(each, str(sequence)) for each in player.world.tolerated()]
         trace += player.world.trace or ()

@@ -5,8 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from mesosc_rollout.base.errors import UnreachableError
-from mesosc_rollout.inputs.plan import Step
-from mesosc_rollout.run.connection import Command, Reply
+from mesosc_rollout.run.connection import Command, Label, Reply
 
 from .clock import Waiter
 from .commands import DISRUPTIVE, Stage
@@ -16,7 +15,7 @@ from .moments import CommandMoments
 from .unobservable import Action
 
 if TYPE_CHECKING:
-    from .ansible import Invocation
+    from .invocation import Invocation
 
 LATENCY = 0.005
 CONNECT_TIMEOUT = 10
@@ -27,15 +26,18 @@ class Session:
     """One command. It keeps running if the connection is lost, or the controller is killed."""
 
     def __init__(
-        self, run: Invocation, host: Host, command: Command, step: Step | None, moments: CommandMoments | None
+        self, run: Invocation, host: Host, command: Command, label: Label, moments: CommandMoments | None
     ) -> None:
         self.moments = moments
-        self.run, self.host, self.world, self.command, self.step = run, host, host.world, command, step
+        self.run, self.host, self.world, self.command, self.label = run, host, host.world, command, label
+        self.step = label.step if label.phase == "step" else None
         self.name = command.words[0]
-        self.label = f"{self.name} on {host.name}"
+        self.title = f"{self.name} on {host.name}"
         self.is_disruptive = self.name in DISRUPTIVE
-        self.shell = MaintenanceShell(host, command, run.compiled.scripts.get(command.script), self._stop_service)
-        self.shell.bundle = run.compiled.bundle_scripts.get(command.script)
+        self.shell = MaintenanceShell(
+            host, command, run.project.compiled.scripts.get(command.script), self._stop_service
+        )
+        self.shell.bundle = run.project.compiled.bundle_scripts.get(command.script)
         self.waiter, self.is_dropped = Waiter(), False
         self.reply: Reply | None = None
         self.first_stop: Action | None = None
@@ -61,11 +63,11 @@ class Session:
         world.clock.after(self.command.seconds, self.waiter)
         self.run.wait(self.waiter)
         lines = (str(self.reply.status), *self.reply.lines) if self.reply else ()
-        self.run.replies.append("\n".join([self.label, *lines]))
+        self.run.replies.append("\n".join([self.title, *lines]))
         self.run.watch.answered(self)
         if self.reply is None:
             self.is_dropped = True
-            world.log(f"{self.run.name}: {self.moments or self.label}: unreachable")
+            world.log(f"{self.run.name}: {self.moments or self.title}: unreachable")
             raise UnreachableError("Connection timed out")
         return self.reply
 
@@ -93,7 +95,7 @@ class Session:
             return
         self.host.after(wait, self._resume)
         if isinstance(wait, Stage):
-            self.world.log(f"{self.run.name}: {self.label} ({wait.name})")
+            self.world.log(f"{self.run.name}: {self.title} ({wait.name})")
             self.moments.during(wait.name)
 
     def _finish(self, reply: Reply) -> None:
@@ -104,7 +106,7 @@ class Session:
                 for line in reply.lines
                 if " status " in line or line.startswith(("locked", "same", "changed", "new"))
             ]
-            world.log(f"{self.run.name}: {self.moments or self.label}: {reply.status} {', '.join(shown)}")
+            world.log(f"{self.run.name}: {self.moments or self.title}: {reply.status} {', '.join(shown)}")
         self.run.watch.finished(self, reply)
         if self.moments:
             self.moments.after()

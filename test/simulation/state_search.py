@@ -13,8 +13,8 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from .ansible import Invocation
 from .compiler import CompileError
+from .invocation import Invocation
 from .moments import Moments
 from .operators import Operator
 from .scenario import Change, deployed_world

@@ -8,7 +8,7 @@ import re
 import shutil
 import subprocess
 from contextlib import nullcontext
-from copy import copy
+from copy import copy, deepcopy
 from dataclasses import replace
 from hashlib import sha256
 from pathlib import Path
@@ -19,15 +19,15 @@ from unittest.mock import patch
 from mesosc_rollout.base.errors import RolloutError
 from mesosc_rollout.inputs import state_file
 from mesosc_rollout.inputs.records import Record
-from mesosc_rollout.stages.summary import Summary
 
-from . import firewall
-from .ansible import Flags, Invocation
+from . import firewall, traces
 from .apply import Apply
 from .compiler import Compiled, LoadedProject, compile_cached, compile_in
+from .invocation import Flags, Invocation
 from .maintenance import Maintain, request_for
 from .moments import Moments
 from .operators import holder_for
+from .playbook import Playbook
 from .restore_invariants import RestoredEnsemble, RestoreWatch
 from .world import World
 
@@ -56,6 +56,13 @@ class Case:
         folder.mkdir()
         self.folder, self.world = folder, World(nodes)
         self.projects: dict[str, LoadedProject] = {}
+        self.runs: list[Invocation] = []
+
+    def play_all(self, events: list[dict[str, Any]]) -> list[dict[str, object]]:
+        name = json.dumps(events)
+        results = [self._play(event) for event in events]
+        traces.write(name, self.runs, self.folder)
+        return results
 
     def _compile(self, name: str, source: str, state: str, playbook: str) -> Compiled:
         if state or name in self.projects or playbook != "rollout":
@@ -100,7 +107,16 @@ class Case:
         world.ensemble.is_idle = event.get("isIdle", False)
         world.masters.stalls = event.get("stalls", 0)
 
-    def play(self, event: dict[str, Any]) -> dict[str, object]:
+    def _status_of_check(self, name: str, flags: Flags) -> int | None:
+        """Runs the playbook with --check on a copy of the hosts."""
+        world, project = deepcopy(self.world), self.projects[name]
+        world.moments, state = Moments(), project.state
+        run = Playbook(name, world, project, holder_for(name, world), replace(flags, check=True))
+        run.run()
+        project.state_file.write_text(state)
+        return run.status
+
+    def _play(self, event: dict[str, Any]) -> dict[str, object]:
         """`Event` in rollout-answers.test.ts describes the fields."""
         name, world = event.get("by", "alice"), self.world
         if "source" in event:
@@ -119,7 +135,8 @@ class Case:
                 ["sh", "-ec", GIT + event["shell"]], cwd=self.folder / name, check=True, stdout=subprocess.PIPE
             )
         self._disturb(event)
-        variables = dict(event.get("variables", {}))
+        allows_downtime = event.get("allowsDowntime", True)
+        variables = {"mesosc_allow_downtime": allows_downtime, **event.get("variables", {})}
         if "restores" in event:
             world.ensemble = RestoredEnsemble(world, backup=world.ensemble.acknowledged)
             archive = json.loads(self.projects[name].compiled.files["restore.json"])["archive"]
@@ -129,14 +146,16 @@ class Case:
             tuple(event.get("limit", ())),
             tuple(event.get("tags", ())),
             check=event.get("check", False),
-            is_reviewed=event.get("isReviewed", False),
-            allows_downtime=event.get("allowsDowntime", True),
+            is_reviewed="maintain" not in event,
+            allows_downtime=allows_downtime,
             maintenance=request_for(event["maintain"], self.projects[name].plan) if "maintain" in event else None,
         )
+        check_status = self._status_of_check(name, flags) if event.get("isChecked") else None
         world.moments = Moments()
-        run = (Maintain if flags.maintenance else Apply if event.get("isApply") else Invocation)(
+        run = (Maintain if flags.maintenance else Apply if event.get("isApply") else Playbook)(
             name, world, self.projects[name], holder_for(name, world), flags
         )
+        self.runs.append(run)
         if "restores" in event:
             run.watch = RestoreWatch(run)
         if "diverges" in event:
@@ -150,15 +169,19 @@ class Case:
         if "diverges" in event and not world.host(event["diverges"][0]).service("zookeeper").data.is_diverged:
             raise AssertionError(f"The moment never came: {event['diverges'][1]}; there were {world.moments.passed}")
         if "killed" in event and not run.is_killed:
-            raise AssertionError(f"The moment never came: {event['killed']}")
+            raise AssertionError(f"The moment never came: {event['killed']}; there were {world.moments.passed}")
         for violation in {"exception", "firewall"} & world.violations.keys():
             raise RuntimeError(world.violations[violation])
         changed = [f"{session.name} {host}" for host, session in run.sessions if session.is_disruptive]
         hosts = world.hosts.values()
-        needs = (run.store.get("summary", "value") or Summary(())).needs
+        end = run.events[-1] if run.status is not None else {}
+        needs = end.get("needs", {"decisions": [], "consents": []})
         return {
             "status": run.status,
             "output": run.output,
+            "progress": "\n".join(getattr(run, "progress", ())),
+            "checkStatus": check_status,
+            "isRefused": end.get("outcome") == "refused",
             "changed": sorted(changed),
             "pulls": [each.name for _, each in run.sessions if each.name == "pull_image" or each.is_disruptive],
             "drains": sum(session.name == "drain" for _, session in run.sessions),
@@ -177,15 +200,15 @@ class Case:
                 if any(not world.ensemble.acknowledged & ~each.writes for each in host.archives)
             ],
             "admitted": {host.name: firewall.admitted(host, 2888) for host in hosts if firewall.is_restricted(host)},
-            "review": next((each for each in getattr(run, "events", ()) if each["type"] == "review"), None),
+            "review": next((each for each in run.events if each["type"] == "review"), None),
             "needs": [
-                *(f"{each.variable}={each.value}" for each in needs.suggestions),
-                *(each["kind"] for each in needs.consents),
+                *(f"{each['variable']}={each['value']}" for each in needs["decisions"]),
+                *(each["kind"] for each in needs["consents"]),
             ],
-            "next": "".join(each.get("next", "") for each in getattr(run, "events", ())),
-            "stale": "".join(each.get("stale", "") for each in getattr(run, "events", ())),
+            "next": end.get("next", ""),
+            "stale": end.get("stale", ""),
             "outcomes": [" ".join(line.split()[3] for line in host.history) for host in hosts if host.history],
-            "consents": [each["kind"] for entry in run.store.get("review", "value") or () for each in entry.consents],
+            "consents": [each["kind"] for each in (run.review or {}).get("consents", ()) if each["kind"] != "revert"],
             "installed": run.installed,
             "locked": [host.name for host in hosts if host.lock],
             "keptState": self.projects[name].state == run.watch.state,

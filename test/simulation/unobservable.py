@@ -13,7 +13,7 @@ from itertools import combinations
 from typing import TYPE_CHECKING, NamedTuple, Protocol, TypeVar
 
 if TYPE_CHECKING:
-    from .ansible import Invocation
+    from .invocation import Invocation
     from .world import World
 
 Fault = TypeVar("Fault")

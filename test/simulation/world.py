@@ -14,7 +14,7 @@ from .unobservable import Action, Suspicion
 from .zookeeper import Ensemble
 
 DEAD_END = "no end"
-RECOVERY = (DEAD_END, "advice", "unnamed backup", "late refusal", "wrong forecast", "lock")
+RECOVERY = (DEAD_END, "advice", "unnamed backup", "late refusal", "lock")
 """These invariants only have to hold after one fault. All others hold after any number."""
 
 

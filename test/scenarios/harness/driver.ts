@@ -21,12 +21,12 @@ const withTimeout = (args: string): string => `--set tries=${scaledSeconds(30)} 
  */
 export const defaultTimeout = "--set tries=300";
 
-/** The playbook doesn't ask for these consents, so a scenario's refusal must not depend on them. */
+/** Both drivers accept downtime, so that a scenario's refusal doesn't depend on that consent. */
 const applyCommand = (args: string): string =>
   `mesosc apply prod.mesos --yes --allow downtime --ssh-config "$SSH_CONFIG" ${withTimeout(args)}`;
 
 const playbookCommand = (args: string): string =>
-  `ansible-playbook -i out/inventory.yml out/rollout.yml ${ansibleArguments(withTimeout(args))}`;
+  `ansible-playbook -i out/inventory.yml out/rollout.yml -e mesosc_allow_downtime=true ${ansibleArguments(withTimeout(args))}`;
 
 /** Other arguments are passed on. */
 function ansibleArguments(args: string): string {

@@ -1,4 +1,4 @@
-"""Runs a rollout, a restore or a maintenance from start to end. rollout.yml and restore.yml run the same tasks in the same order.
+"""Runs a rollout, a restore or a maintenance from start to end.
 
 A failed task doesn't raise an exception. The run records the failure, and skips all later phases except for the
 rollback and the release of the lock.
@@ -16,19 +16,20 @@ from .base.errors import RolloutError
 from .maintenance import turns
 from .restore import restore_tasks, undo
 from .rollout import host_records
-from .run import review, schedule, software
+from .run import history, review, schedule, software
 from .run.run import ROLLBACK, Run
 from .stages import gather, release, summary
-from .stages.runner import Runner
+from .stages.runner import DiffEvent, Runner
 from .steps import boot, bundle_tasks, prepare, recovery, software_tasks, step_tasks
 from .steps.batch import Batch
 from .steps.checkpoint import Checkpoint
 
 
 def roll_out(runner: Runner) -> None:
-    """Runs all phases. Without an approval, the run is a review: it takes no lock, and skips the phases that change a host."""
+    """Runs all phases. A review takes no lock, and skips the phases that change a host."""
     with runner.noting_errors():
         _find_steps(runner)
+        _compare_files(runner)
         is_approved = _is_approved(runner)
         if is_approved and runner.scope.maintenance:
             turns.take_all(runner, _check_health)
@@ -55,13 +56,12 @@ def _find_steps(runner: Runner) -> None:
     runner.on_each("gather", nodes)
     runner.at_once(gather.gather_calls(runner.run(nodes)), nodes)
     runner.perform("find_steps", nodes[0], nodes)
-    # Preflight takes longer than gathering all other facts. A review without steps therefore skips it, unless it may
-    # find software to install.
-    run = runner.run()
-    if runner.scope.is_review and (review.entries(run) or (software.is_enabled(run) and not run.has_failed)):
+    # Without steps, preflight may still find software to install.
+    run, is_deferred = runner.run(), runner.scope.defers_preflight
+    if is_deferred and (review.entries(run) or (software.is_enabled(run) and not run.has_failed)):
         runner.on_each("preflight", [host for host in nodes if host in run.cluster.reached])
         runner.perform("find_steps", nodes[0], nodes)
-    elif runner.scope.is_review and run.has_failed and _may_look_ahead(run):
+    elif is_deferred and run.has_failed and _may_look_ahead(run):
         runner.on_each("preflight_after_refusal", [host for host in nodes if host in run.cluster.reached])
 
 
@@ -76,6 +76,16 @@ def _may_look_ahead(run: Run) -> bool:
     return bool(advice.suggestions("\n".join(summary.failure_lines(run)), run.options))
 
 
+def _compare_files(runner: Runner) -> None:
+    hosts = tuple(prepare.compared_hosts(runner.run()))
+
+    def compare(host: str) -> None:
+        if differences := runner.perform("compare", host, hosts).get("diff"):
+            runner.emit(DiffEvent(type="diff", host=host, differences=differences))
+
+    runner.driver.in_parallel(compare, hosts)
+
+
 def _is_approved(runner: Runner) -> bool:
     """Reports the steps, and returns whether the run continues. Raises RolloutError if they aren't the approved ones.
 
@@ -84,6 +94,7 @@ def _is_approved(runner: Runner) -> bool:
     run = runner.run()
     if run.has_failed:
         return False
+    steps = [entry.text for entry in review.entries(run) if entry.hosts]
     if not review.entries(run):
         # Without any steps, the list shows the remaining work: taking over a lock, and updating the records on the hosts.
         review.record_bookkeeping(run, [] if run.scope.maintenance else host_records.outdated_hosts(run))
@@ -96,6 +107,7 @@ def _is_approved(runner: Runner) -> bool:
     if runner.approval not in (None, event["approval"]):
         runner.is_outdated = True
         raise RolloutError("The hosts have changed since the plan was shown. Nothing was changed. [[Replan]].")
+    history.begin(run, steps)
     # A run without steps ignores an interruption, because only the health check remains, and the outcome depends on it.
     return not (review.has_steps(run) and runner.stops())
 
@@ -168,8 +180,7 @@ def _check_rollback(runner: Runner) -> None:
         runner.on_each("check_rollback", hosts)
         runner.in_order(recovery.calls(runner.run()), hosts)
         is_healthy = len(runner.run().failures.names()) == failures
-        lines = ["passed after the rollback"] if is_healthy else ["FAILED", recovery.UNHEALTHY]
-        action.end("", {"msg": lines}, is_done=is_healthy)
+        action.end("", {"msg": ["passed after the rollback"], "cause": recovery.UNHEALTHY}, is_done=is_healthy)
 
 
 def _enable_at_boot(runner: Runner) -> None:

@@ -1,4 +1,4 @@
-"""The tasks that both drivers run on hosts, by name."""
+"""The tasks that run on hosts, by name."""
 
 from __future__ import annotations
 
@@ -13,6 +13,8 @@ from .mesos import evictions, jobs, registration, skipped
 from .restore import restore_steps, restore_summary, restore_tasks, undo
 from .rollout import host_records, rollout_steps, rollout_summary
 from .run import master_connections, moved_cluster, preflight
+from .run.connection import Connection, Label, Phase
+from .run.host import Host
 from .run.run import Run
 from .run.task import Result, Task
 from .stages import find_steps, gather, release, summary
@@ -32,7 +34,7 @@ from .steps import (
 
 Function = Callable[[Task], Optional[Result]]
 
-BEFORE_STEPS: dict[str, Function] = {
+SURVEY: dict[str, Function] = {
     "gather": gather.gather,
     "gather_late": partial(gather.gather, has_seen_others=True),
     "read_successor": moved_cluster.read_successor,
@@ -40,10 +42,12 @@ BEFORE_STEPS: dict[str, Function] = {
     "find_registered": skipped.find_registered,
     "list_tasks": jobs.list_tasks,
     "preflight": preflight.check,
+    "compare": prepare.compare,
+}
+PREPARATION: dict[str, Function] = {
     "fetch_tarballs": software_tasks.fetch,
     "prepare": prepare.prepare,
     "add_software": software_tasks.add,
-    "open_ports": partial(bundle_tasks.update, is_early=True),
     "enable": boot.enable,
 }
 IN_STEPS: dict[str, Function] = {
@@ -59,7 +63,6 @@ IN_STEPS: dict[str, Function] = {
     "install": step_tasks.install,
     "hand_over": step_tasks.hand_over,
     "stop_for_resync": step_tasks.stop_for_resync,
-    "announce": lambda _: {},
     "act": step_tasks.act,
     "pass_gates": actions.pass_gates,
     "retire_agents": actions.retire_agents,
@@ -79,20 +82,23 @@ BETWEEN_STEPS: dict[str, Function] = {
     "check_apps": relocation.check_apps,
     "check_relocation": relocation.check_relocation,
 }
-AFTER_STEPS: dict[str, Function] = {"update_bundles": bundle_tasks.update}
+BUNDLES: dict[str, Function] = {
+    "open_ports": partial(bundle_tasks.update, is_early=True),
+    "update_bundles": bundle_tasks.update,
+}
 AT_THE_END: dict[str, Function] = {
     "preflight_after_refusal": preflight.check,
     "check_rollback": recovery.check,
     "watch_rollback": recovery.watch,
     "note_release": release.note_release,
 }
-TASKS = {**BEFORE_STEPS, **IN_STEPS, **BETWEEN_STEPS, **AFTER_STEPS, **AT_THE_END}
+TASKS = {**SURVEY, **PREPARATION, **IN_STEPS, **BETWEEN_STEPS, **BUNDLES, **AT_THE_END}
 RESTORE_STEPS: dict[str, Function] = {"restore": restore_tasks.act, "undo": undo.act}
 """`perform` doesn't skip these tasks after a failure. Each of them decides which failures halt it."""
 
 
 def _operation(
-    determine_steps: Callable[[Run], Result], close: Callable[[Task], Sequence[str]], describe: Callable[[Run], Summary]
+    determine_steps: Callable[[Run], None], close: Callable[[Task], Sequence[str]], describe: Callable[[Run], Summary]
 ) -> dict[str, Function]:
     return {
         "find_steps": partial(find_steps.find_steps, determine_steps),
@@ -116,18 +122,32 @@ OPERATIONS: dict[StartMessageOperation, dict[str, Function]] = {
 """What each operation adds to TASKS."""
 
 
-def perform(name: str, task: Task) -> Result:
-    """Runs a task. If it fails, the run records the failure and skips the later tasks.
+PHASES: dict[Phase, tuple[str, ...]] = {
+    "survey": (*SURVEY, "find_steps", "preflight_after_refusal"),
+    "preparation": tuple(PREPARATION),
+    "bundles": tuple(BUNDLES),
+    "step": tuple(IN_STEPS),
+    "check": tuple(BETWEEN_STEPS),
+    "recovery": ("check_rollback", "watch_rollback"),
+    "restore": ("restore",),
+    "undo": ("undo",),
+    "release": ("release", "note_release", "report"),
+}
 
-    Ansible's own handling of failures is unsuitable: an unreachable host doesn't end a play, and a failed host would
-    skip the release of the lock.
-    """
-    run, host = task.run, task.host.name
+
+def perform(name: str, run: Run, host: str, connection: Connection, index: int) -> Result:
+    """Runs a task. If it fails, the run records the failure, and skips the later tasks except those that clean up."""
     can_be_halted = name not in (*AT_THE_END, *RESTORE_STEPS, "release", "report")
-    if can_be_halted and (run.is_halted(task.step) if name in IN_STEPS else run.has_failed):
+    if can_be_halted and (run.is_halted(index) if name in IN_STEPS else run.has_failed):
         return {}
+    # A health check belongs to the step before it.
+    step = index if name in IN_STEPS else index - 1 if name in BETWEEN_STEPS and index > 0 else None
+    phase = next(phase for phase, names in PHASES.items() if name in names)
+    turn = run.scope.batch if name in IN_STEPS else ()
+    label = Label(phase, index) if step is None else Label(phase, step, run.step(step), turn)
     try:
-        return (OPERATIONS[run.scope.operation].get(name) or TASKS[name])(task) or {}
+        function = OPERATIONS[run.scope.operation].get(name) or TASKS[name]
+        return function(Task(run, Host(run, host, connection, label), index)) or {}
     except UnreachableError as error:
         run.may_have_changed.put(True)
         failure = RolloutError(
@@ -137,9 +157,5 @@ def perform(name: str, task: Task) -> Result:
         failure = error
     except OSError as error:
         failure = RolloutError(f"A file on the controller can't be accessed: {error}")
-    if name == "report":
-        return {"failed": True, "msg": str(failure).splitlines()}
-    step = task.step if name in IN_STEPS else task.step - 1 if name in BETWEEN_STEPS and task.step > 0 else None
     run.fail(host, failure, step)
-    title = f"FAILED. The {'restore' if run.scope.is_restore else 'rollout'} stops; its summary has the details."
-    return {"msg": [title], "cause": str(failure).partition("\n")[0]}
+    return {"cause": str(failure).partition("\n")[0]}

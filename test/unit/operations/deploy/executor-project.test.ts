@@ -83,7 +83,7 @@ test("servers restart three times before they use only TLS between each other", 
 node z[1..3] at 10.0.0.[1..3]
 ensemble main on z* { ssl.quorum.keyStore.location = "/k"  ssl.quorum.trustStore.location = "/t"  ${more} }
 `;
-  const { phases: rounds, playbook } = projectFor(text(""), text("sslQuorum = true"));
+  const { phases: rounds } = projectFor(text(""), text("sslQuorum = true"));
   const settings = rounds("z2").map(({ tree }) => {
     const lines = tree.files.flatMap(({ path, content }) =>
       path.endsWith("/zoo.cfg") ? String(content).split("\n") : [],
@@ -94,10 +94,6 @@ ensemble main on z* { ssl.quorum.keyStore.location = "/k"  ssl.quorum.trustStore
     ["portUnification=true", "sslQuorum=false"],
     ["portUnification=true", "sslQuorum=true"],
   ]);
-  const rollout = playbook.find(({ path }) => path === "rollout.yml")?.content;
-  expect(String(rollout)).toContain(
-    '- name: "step 2 of 3: zookeeper: rolling restart of z[1..3] with `portUnification = true`',
-  );
 });
 
 test("three servers become five before they become seven", () => {
@@ -110,15 +106,15 @@ test("three servers become five before they become seven", () => {
   expect(["z1", "z5", "z6"].map((name) => rounds(name)[0]?.services)).toEqual([["zookeeper"], ["zookeeper"], []]);
 });
 
-test("each step of the plan is a play with the same name", () => {
+test("the playbook has the steps of the plan, with the same texts", () => {
   const text = (count: number) =>
     `cluster c { os = debian12 }\nnode z[1..${count}] at 10.0.0.[1..${count}]\nensemble main on z*\n`;
   const record = recordOf(checkedCluster(text(3)));
   const analysis = analysisOf(text(5));
   const plan = planChange(record, analysis.valid as CheckedCluster, analysis);
   const { playbook } = executorProject(analysis.valid as CheckedCluster, ansibleFiles(), { record, plan });
-  const rollout = String(playbook.find(({ path }) => path === "rollout.yml")?.content);
-  const names = [...rollout.matchAll(/^- name: "step \d of 3: (.*)"/gm)].map(([, name]) => name);
+  const planned = String(playbook.find(({ path }) => path === "plan.json")?.content);
+  const names = (JSON.parse(planned) as { steps: { text: string }[] }).steps.map(({ text: name }) => name);
   const steps = printPlan(plan, "text").match(/(?<=^ +\d {2}).*$/gm);
   expect(names).toHaveLength(3);
   expect(names).toEqual(steps);

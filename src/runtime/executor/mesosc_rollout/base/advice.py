@@ -1,6 +1,6 @@
 """Advice in messages, such as which flag to add.
 
-The executor and the host scripts write the placeholders `[[term]]` and `[[term argument]]`. Each driver replaces them
+The executor and the host scripts write the placeholders `[[term]]` and `[[term argument]]`. Each adapter replaces them
 with its own commands and flags. A term with a capital letter begins a sentence.
 """
 
@@ -101,7 +101,7 @@ def flag(variable: str, *values: object) -> str:
 
 
 def suggested_flag(variable: str, *values: object) -> str:
-    """Like `flag`, for a flag that resolves a refusal by itself. A driver may turn it into a question for the operator."""
+    """Like `flag`, for a flag that resolves a refusal by itself. An adapter may turn it into a question for the operator."""
     return f"{flag(variable, *values).removesuffix(']]')} #{_KEY}]]"
 
 

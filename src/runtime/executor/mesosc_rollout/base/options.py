@@ -27,6 +27,7 @@ class Variable(NamedTuple):
 
 VARIABLES = {
     "adopt": Variable("names", "Take over {} from the other cluster?", overrides=True),
+    "allow_downtime": Variable("internal", "Accept the downtime?"),
     "clients_updated": Variable("names", "Are these clients updated: {}?"),
     "confirm": Variable("internal", "Abandon the data of {}?"),
     "confirm_restore": Variable("internal"),
@@ -43,7 +44,6 @@ VARIABLES = {
     "inventory": Variable("internal"),
     "keep_drift": Variable("flag", "Overwrite these manual edits?", overrides=True),
     "pause": Variable("count"),
-    "playbook": Variable("internal"),
     "reboot_timeout": Variable("count", default=600),
     "replace_secrets": Variable("flag", "Replace the hosts' secrets with yours?", overrides=True),
     "restart": Variable("names"),
@@ -53,7 +53,6 @@ VARIABLES = {
     "run_timeout": Variable("count", default=3600),
     "skip_backup": Variable("names", "Continue without a backup ({})?", overrides=True),
     "start_empty": Variable("names"),
-    "step": Variable("internal"),
     "tries": Variable("count", default=300),
     "unchecked": Variable("names", "Change {} without health checks?", overrides=True),
     "unlock": Variable("flag", "Take over the lock?", overrides=True),

@@ -3,13 +3,11 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from typing import TypeVar
 
 Key = TypeVar("Key")
 Item = TypeVar("Item")
-
-START_AT_THE_TOP = "A run has to start at its first task. It skips completed steps by itself."
 
 
 def with_names(message: str, names: Mapping[str, str]) -> str:
@@ -34,3 +32,12 @@ def by_key(pairs: Iterable[tuple[Key, Item]]) -> dict[Key, list[Item]]:
     for key, item in pairs:
         groups.setdefault(key, []).append(item)
     return groups
+
+
+def with_strings(value: object, change: Callable[[str, str], str], key: str = "") -> object:
+    """Changes each string in a JSON value. `change` gets the string, and the key of the nearest object around it."""
+    if isinstance(value, str):
+        return change(value, key)
+    if isinstance(value, dict):
+        return {key: with_strings(each, change, key) for key, each in value.items()}
+    return [with_strings(each, change, key) for each in value] if isinstance(value, list) else value

@@ -22,7 +22,7 @@ from ..base.wording import by_key, listed
 from ..cluster.cluster import Cluster, Member
 from ..cluster.membership import quorum_in
 from ..facts.probe_result import ProbeResult
-from ..inputs.plan import EMPTY_STEP, Group, Step
+from ..inputs.plan import Group, Step
 from ..inputs.state_file import State
 from . import master_logs
 from .election import Election
@@ -44,9 +44,7 @@ class RemainingSteps:
         """The hosts and services that this cluster has deployed, but no longer declares."""
 
     def steps(self, state: State) -> list[Step]:
-        """A step for each step of rollout.yml: the steps of the plan, spare steps for each group, and one that removes
-        leftover services.
-        """
+        """The steps of the plan, then each group's unplanned steps, and one that removes leftover services."""
         # If a new server takes over the ID of one that may still run, `with_fallbacks` turns the rolling restart into a full one.
         steps = with_fallbacks([self._remaining(step) for step in self.plan.steps], self.cluster, state)
         for group in self.plan.groups:
@@ -56,10 +54,7 @@ class RemainingSteps:
             steps = self._with_repairs(steps, group)
             self._require_interrupted_hosts(steps, group)
             busy = {host for step in steps if step.service == group.service for host in step.hosts}
-            # rollout.yml has a fixed number of steps, so each group's spare steps are padded to its longest template.
-            padded_length = len(steps) + max(len(each) for each in group.in_advance.values())
             steps = ReturningData(self.cluster, group).applied_to([*steps, *self._unplanned(group, busy)])
-            steps += [EMPTY_STEP] * (padded_length - len(steps))
         # A new master copies its log from a quorum, so `counting_leavers` makes its start require the leaving masters too.
         steps = master_logs.counting_leavers(self._with_restored_logs(steps), self.plan.masters)
         # Only the election before a lower quorum of the masters has a `quorum`.

@@ -121,6 +121,7 @@ class PlanFile:
     cluster: str = ""
     inventory: str = ""
     nodes: Mapping[str, str] = field(default_factory=dict)
+    tags: tuple[str, ...] = ()
     install: bool = False
     left: Mapping[str, str] = field(default_factory=dict)
     is_known: bool = False

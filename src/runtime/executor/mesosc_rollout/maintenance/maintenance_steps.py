@@ -29,7 +29,6 @@ from ..inputs.types_generated import Consent
 from ..run import diverged, master_connections, restart_progress, review, stopped
 from ..run.preflight import Preflight
 from ..run.run import Run
-from ..run.task import Result
 from ..stages.find_steps import rollout_of
 from ..steps.forecast import first_refusal
 from . import stalled_logs
@@ -40,7 +39,7 @@ EMPTY_LAST_STEP = EMPTY_STEP
 """Without it, the last hosts would get a rollout's final health check, which requires every service to be healthy."""
 
 
-def determine_steps(run: Run) -> Result:
+def determine_steps(run: Run) -> None:
     found = _MaintenancePlanner(run)
     found.plan()
     rollout = rollout_of(run, [*found.steps, EMPTY_LAST_STEP], found.warnings, ())
@@ -48,7 +47,6 @@ def determine_steps(run: Run) -> Result:
     review.record(run, found.entries)
     drop_unrelated_findings(run, rollout.selected)
     run.remaining_steps.put(replace(rollout, refusal=tuple(Preflight(run, rollout).refusal() or _forecast(run))))
-    return {}
 
 
 def drop_unrelated_findings(run: Run, hosts: Sequence[str]) -> None:

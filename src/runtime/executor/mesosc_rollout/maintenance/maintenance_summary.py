@@ -46,8 +46,8 @@ def describe(run: Run) -> Summary:
     The second line is also in `repeated`, because the progress output has already shown it.
     """
     command = run.maintenance["command"]
-    if run.scope.is_dry_run:
-        return Summary(review.lines(run, "Would do") or [f"Nothing to {command}."])
+    if run.scope.is_review:
+        return Summary([] if review.entries(run) else [f"Nothing to {command}."])
     # One host's record is enough, so this is only checked after all hosts have tried `close`.
     if _ends_restart(run) and not _closed(run).get():
         problem = "No host could record the end of the restart, so the next one would skip them. [[Again]]."

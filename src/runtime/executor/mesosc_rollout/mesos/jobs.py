@@ -84,7 +84,7 @@ def calls(run: Run) -> list[Call]:
     # If the deployed state isn't known, the plan lists only backups, so an unlisted step may drain.
     may_drain = bool(run.scope.maintenance) or not plan.has_state_file or any(step.drains for step in plan.steps)
     has_agents = any(each.is_agents for each in plan.groups)
-    if not (run.scope.is_dry_run and may_drain and has_agents):
+    if not (run.scope.is_review and may_drain and has_agents):
         return []
     probe_results = {
         host: facts.probe_results.get(masters.service) for host, facts in run.cluster.gathered_facts.all().items()

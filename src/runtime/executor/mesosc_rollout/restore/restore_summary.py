@@ -33,7 +33,6 @@ def describe(run: Run) -> Summary:
     """A `Summary` has the lines of the summary, and then the advice that is printed as "Next: …".
 
     `repeated` marks the lines about bundles (node-level files, such as a firewall), which the progress output has already shown.
-    `would_change` says whether a dry run has found anything to do.
     """
     restore = restores(run).require()
     repeated = describe_done(run.finished_bundles())
@@ -41,8 +40,7 @@ def describe(run: Run) -> Summary:
         account = _failure(run, restore)
         title = f"The restore has failed after {elapsed_seconds(run)} s."
         return account._replace(lines=[title, *failure_lines(run), *account.lines], repeated=repeated)
-    would_change = run.scope.is_dry_run and bool(review.entries(run))
-    return Summary(_outcome(run, restore), would_change=would_change, repeated=repeated)
+    return Summary(_outcome(run, restore), repeated=repeated)
 
 
 def _failure(run: Run, restore: Restore) -> Summary:
@@ -114,22 +112,22 @@ def _outcome(run: Run, restore: Restore) -> list[str]:
     plan = restore.plan
     # Only a dry run gets here during an undo, because restore_tasks.py fails a real run that finishes one.
     if restore.is_undoing:
-        return review.lines(run, "Would do")
+        return []
     was_already_restored = not restore.servers_before("finished")
     if was_already_restored:
         title = (
             f"The backup from {plan.time} was already restored, so the data of {plan.ensemble} is left as it is. "
             f"To restore it once more, and lose the writes since, add {restore.again_flag}"
         )
-    elif run.scope.is_dry_run:
+    elif run.scope.is_review:
         title = f"Would restore ensemble {plan.ensemble} to {plan.time}."
     else:
         title = f"Restored ensemble {plan.ensemble} to {plan.time} in {elapsed_seconds(run)} s."
-    if run.scope.is_dry_run:
+    if run.scope.is_review:
         # If nothing is left to do, no real run follows the dry run, so the dry run repeats the reminders. The run that
         # restored the data may have been killed before it printed them.
         reminders = _next_steps(restore) if was_already_restored else []
-        return [title, *review.lines(run, "Would do"), *run.rollout.refusal, *reminders]
+        return [title, *reminders]
     probe_results = {(host, plan.services[host]): each for host, each in final_probe_results(run).all().items()}
     before = {key: each for key, each in run.cluster.probe_results.items() if plan.services.get(key[0]) == key[1]}
     return [title, *_changes(run), *review.health_lines(run, {**before, **probe_results}), *_next_steps(restore)]

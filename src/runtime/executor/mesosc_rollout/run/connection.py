@@ -6,8 +6,9 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from functools import lru_cache
 from shlex import join, quote
-from typing import Protocol
+from typing import Literal, Protocol
 
+from ..inputs.plan import Step
 from ..inputs.scripts import ANY_SERVICE, Read, split_service_script
 
 UNHEALTHY = 3
@@ -50,12 +51,33 @@ class Reply:
     """Standard output, and then standard error."""
 
 
+Phase = Literal["survey", "preparation", "bundles", "step", "check", "recovery", "restore", "undo", "release"]
+
+
+@dataclass(frozen=True)
+class Label:
+    """The place of a command in its run. It affects nothing on the host: it is for verbose output and for traces."""
+
+    phase: Phase
+    position: int = 0
+    """The index of the step, in the rollout or in the restore."""
+    step: Step | None = None
+    """The step of a rollout or a maintenance that the command takes, or that a health check follows."""
+    turn: tuple[str, ...] = ()
+    """The hosts that take the step together."""
+
+    def __str__(self) -> str:
+        """For example, "step: restart of zookeeper on z1"."""
+        step = f": {self.step.action} of {self.step.service or 'leftovers'}" if self.step else ""
+        return f"{self.phase}{step} on {', '.join(self.turn)}" if self.turn else self.phase + step
+
+
 class Connection(Protocol):
     """The methods raise UnreachableError."""
 
-    def run(self, command: Command) -> Reply: ...
+    def run(self, command: Command, label: Label) -> Reply: ...
 
-    def shell(self, line: str, seconds: float) -> Reply:
+    def shell(self, line: str, seconds: float, label: Label) -> Reply:
         """Runs a command that the operator wrote."""
         ...
 

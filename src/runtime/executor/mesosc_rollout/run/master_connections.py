@@ -55,7 +55,7 @@ def last_cut_off(run: Run, service: str) -> list[str]:
 
 
 def initial_calls(run: Run) -> list[Call]:
-    """Includes the hosts outside the play, whose facts are only gathered by the preceding calls."""
+    """Includes the hosts outside the limit, whose facts are only gathered by the preceding calls."""
     masters = run.plan.masters
     if run.scope.is_restore or len(masters.voters) < 2:
         return []

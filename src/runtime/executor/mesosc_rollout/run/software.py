@@ -34,7 +34,7 @@ def to_install_first(run: Run, rollout: Rollout, host: str) -> list[Finding]:
     missing = _missing(run, host)
     if not missing:
         return []
-    services = {group.service for group in run.plan.groups if run.is_tagged(rollout, group.service)}
+    services = {group.service for group in run.plan.groups if run.is_tagged(group.service)}
     if run.scope.is_restore:
         services = {step.service for step in rollout.steps if host in step.host_set}
         if not services:

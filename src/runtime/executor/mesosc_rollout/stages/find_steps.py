@@ -9,7 +9,7 @@ from collections.abc import Callable, Sequence
 
 from ..base.advice import flag
 from ..base.errors import RolloutError
-from ..base.wording import START_AT_THE_TOP, listed
+from ..base.wording import listed
 from ..cluster.cluster import Cluster
 from ..cluster.ownership import clones, conflicts
 from ..decisions import former_voters
@@ -19,22 +19,19 @@ from ..inputs.plan import Step
 from ..mesos import jobs
 from ..run import history, master_connections, moved_cluster, state_sync
 from ..run.run import Rollout, Run, RunTable
-from ..run.task import Result, Task
+from ..run.task import Task
 from .gather import find_ownership
 
 inspected_hosts: RunTable[tuple[str, ...]] = RunTable("inspected-hosts")
 
 
-def find_steps(determine_steps: Callable[[Run], Result], task: Task) -> Result:
-    """The task that runs once, after all hosts are gathered. `determine_steps` is the operation's own part.
-
-    A rollout's result has lines such as "To do: step 1 of 1: zookeeper: rolling restart of z[1..3], leader last".
-    """
+def find_steps(determine_steps: Callable[[Run], None], task: Task) -> None:
+    """The task that runs once, after all hosts are gathered. `determine_steps` is the operation's own part."""
     run = task.run
     inspected_hosts(run).put(run.scope.hosts)
     try:
         inspect_hosts(run, saves_state=True)
-        return determine_steps(run)
+        determine_steps(run)
     except RolloutError as error:
         raise RolloutError(f"{error}\nNothing was changed.", next_step=error.next_step) from error
 
@@ -43,8 +40,7 @@ def rollout_of(run: Run, steps: Sequence[Step], warnings: Sequence[str], bundles
     """The remaining steps, with the common warnings about unreachable masters, killed tasks and an outdated checkout."""
     return Rollout(
         steps=tuple(steps),
-        # Only nodes count, because Ansible also lists the former hosts that the play has added, regardless of --limit.
-        selected=tuple(host for host in run.scope.hosts if host in run.plan.nodes),
+        selected=run.scope.hosts,
         warnings=(
             *warnings,
             *master_connections.warnings(run),
@@ -72,9 +68,6 @@ def inspect_hosts(run: Run, *, saves_state: bool) -> None:
     `saves_state` is False if the steps are only determined again in memory, to find advice after a refusal.
     """
     cluster = run.cluster
-    # The operator has skipped the first tasks, as with Ansible's --start-at-task.
-    if not cluster.gathered_facts.names():
-        raise RolloutError(START_AT_THE_TOP)
     state = run.compiled.read_state()
     _check_variables(run)
     # Stores which hosts and services are this cluster's, and their health.
@@ -142,5 +135,5 @@ def _check_variables(run: Run) -> None:
     run.options.names("ignore_preflight")
     for name in ("tries", "pause", "drain_timeout", "drain_batch", "reboot_timeout", "run_timeout"):
         run.options.count(name)
-    for name in ("unsafe", "replace_secrets", "ignore_lost_tasks"):
+    for name in ("unsafe", "allow_downtime", "replace_secrets", "ignore_lost_tasks"):
         run.options.flag(name)

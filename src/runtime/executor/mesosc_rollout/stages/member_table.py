@@ -97,7 +97,7 @@ def _hosts(run: Run, group: Group) -> list[str]:
 def _last_probe_result(run: Run, host: str, service: str) -> ProbeResult | None:
     facts = run.cluster.facts_of(host)
     # Every host that can be reached answers the release of its lock, which precedes this table. A dry run takes no lock.
-    has_missed_release = not run.scope.is_dry_run and run.lock_released.get(host) is None
+    has_missed_release = not run.scope.is_review and run.lock_released.get(host) is None
     if facts.unreachable or has_missed_release:
         return ProbeResult("unreachable")
     steps = [index for index, step in enumerate(_steps(run)) if step.service == service]

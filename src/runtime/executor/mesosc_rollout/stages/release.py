@@ -1,6 +1,6 @@
 """Releases the lock, whether or not the run has failed.
 
-The hosts of the play, which are the nodes within --limit, run `release` first. `release_calls` then covers the other hosts.
+The selected nodes, which are those within --limit, run `release` first. `release_calls` then covers the other hosts.
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ def release(close: Callable[[Task], Sequence[str]], task: Task) -> None:
     they are the cluster's name and ID, and its hosts, for the host to store: `["prod 1f0c9a2e", "z1", "192.0.2.1", …]`.
     """
     run = task.run
-    if run.scope.is_dry_run or not run.may_hold_lock.get(task.host.name):
+    if run.scope.is_review or not run.may_hold_lock.get(task.host.name):
         return
     words: Sequence[str] = ()
     try:
@@ -36,17 +36,17 @@ def release(close: Callable[[Task], Sequence[str]], task: Task) -> None:
 
 
 def release_calls(run: Run) -> list[Call]:
-    """The calls that release the hosts outside the play.
+    """The calls that release the hosts that aren't selected nodes.
 
     If any host may keep its lock, a few nodes also record that this run has ended. After the removal of the server at 192.0.2.3,
     the result is `Call("release", "192.0.2.3")`, followed by `Call("note_release", …)` for three nodes.
     """
-    if run.scope.is_dry_run:
+    if run.scope.is_review:
         return []
-    facts, in_play = run.cluster.gathered_facts.all(), set(run.scope.hosts)
-    calls = [Call("release", host) for host in facts if host not in in_play and run.may_hold_lock.get(host)]
+    facts, selected = run.cluster.gathered_facts.all(), set(run.scope.hosts)
+    calls = [Call("release", host) for host in facts if host not in selected and run.may_hold_lock.get(host)]
     released = run.lock_released.all()
-    may_be_locked = any(not released.get(host) for host in facts if host in in_play or facts[host].unreachable)
+    may_be_locked = any(not released.get(host) for host in facts if host in selected or facts[host].unreachable)
     # The `calls` haven't run yet, and may fail too. If all succeed, `note_release` does nothing.
     recorders = [host for host in run.plan.nodes if released.get(host)][:3] if may_be_locked or calls else []
     return [*calls, *(Call("note_release", host) for host in recorders)]

@@ -1,6 +1,6 @@
 """The report at the end of a run.
 
-After a rolling restart, `report` returns these lines as `msg`:
+After a rolling restart, its text is:
 
     The rollout has finished in 12 s.
     Restarted zookeeper on z1, z3 and z2.
@@ -13,13 +13,13 @@ from collections.abc import Callable, Sequence
 from typing import NamedTuple
 
 from ..base.errors import RolloutError
-from ..base.wording import START_AT_THE_TOP, by_key, listed
+from ..base.wording import by_key, listed
 from ..cluster.cluster import ProbeResults
 from ..facts.probe_result import ProbeResult
 from ..run import diverged, review, state_sync
 from ..run.preflight import Preflight
 from ..run.run import ROLLBACK, Run, RunTable
-from ..run.task import Result, Task
+from ..run.task import Task
 from ..steps import backup_tasks
 from ..steps.step_tasks import forget_copied_data
 from . import look_ahead, member_table
@@ -33,9 +33,8 @@ class Summary(NamedTuple):
 
     lines: Sequence[str]
     next_step: str = ""
-    would_change: bool = False
     repeated: Sequence[str] = ()
-    """The lines that only repeat the review or the progress. They are for the playbook, whose progress is hard to read."""
+    """The lines that only repeat the review or the progress. The playbook keeps them, because its result has no progress."""
     health: Sequence[str] = ()
     """A line for each service, if the services were probed after the release of the lock."""
     warnings: Sequence[str] = ()
@@ -50,28 +49,26 @@ class Summary(NamedTuple):
         return [*self.lines, *self.needs.lines, *health, *self.warnings, *self.table]
 
 
-def report(determine_steps: Callable[[Run], Result], describe: Callable[[Run], Summary], task: Task) -> Result:
-    """Updates the state file, and reports the result.
+def report(determine_steps: Callable[[Run], None], describe: Callable[[Run], Summary], task: Task) -> None:
+    """Updates the state file, and stores the summary.
 
-    This is the only task that fails. Earlier tasks only record their failures, so that the lock is always released.
     The operation supplies its own summary (`describe`), and `determine_steps`, which is repeated after a refusal
     to find out whether the advised flags would be enough.
     """
     run = task.run
     # A step that copies a member's data to new members keeps that data on the controller.
     forget_copied_data(run)
+    # No real run follows a review that has nothing to approve, so that review updates the state file itself. `mesosc apply`
+    # works on a copy, which --dry-run discards, whereas the playbook's --check must remove no record.
+    saves_state = not run.scope.is_review or (review.is_final(run) and not run.scope.is_playbook)
     try:
-        # Without a result or a failure, `find_steps` was skipped, as with Ansible's --start-at-task.
-        if run.remaining_steps.get() is None and not run.has_failed:
-            raise RolloutError(START_AT_THE_TOP)
-        # No real run follows a review that has nothing to approve, so that review updates the state file itself.
-        if run.remaining_steps.get() is not None and (not run.scope.is_dry_run or review.is_final(run)):
+        if run.remaining_steps.get() is not None and saves_state:
             state_sync.save(run, prune=run.has_succeeded)
     except RolloutError as error:
         run.fail(task.host.name, error, None)
     next_step = next((each.next_step for each in run.failures.all().values() if each.next_step), "")
     # Nothing has begun in these cases, so there is no progress to describe.
-    if run.remaining_steps.get() is None or (run.has_failed and run.scope.is_review):
+    if run.remaining_steps.get() is None or (run.has_failed and (run.scope.is_review or run.rollout.refusal)):
         backups = backup_tasks.describe(run) if run.scope.operation == "rollout" else ()
         summary = Summary([*failure_lines(run), *backups])
     else:
@@ -81,15 +78,16 @@ def report(determine_steps: Callable[[Run], Result], describe: Callable[[Run], S
         needs = look_ahead.needs(run, determine_steps, "\n".join(refusal))
         next_step = needs.next_step or summary.next_step or next_step
         summary = summary._replace(next_step=next_step, table=member_table.describe(run), needs=needs)
+    # `mesosc apply` owns its connections, and reports their errors itself.
+    if run.scope.is_playbook:
+        summary = summary._replace(warnings=[*_connection_errors(run), *summary.warnings])
     summaries(run).put(summary)
-    lines = [*summary.text, *([f"Next: {summary.next_step}"] if summary.next_step else ())]
-    return {"failed": run.has_failed or bool(run.rollout.refusal), "changed": summary.would_change, "msg": lines}
 
 
 def _with_compared_data(task: Task, summary: Summary) -> Summary:
     """Fails a run that ends with diverged servers. Its steps are complete and recorded, so the summary keeps its other lines."""
     run = task.run
-    is_preview = run.scope.is_dry_run and not review.is_final(run)
+    is_preview = run.scope.is_review and not review.is_final(run)
     if run.has_failed or run.rollout.refusal or run.interrupted.get() or run.scope.is_restore or is_preview:
         return summary
     try:
@@ -148,6 +146,11 @@ def replaced_lines(run: Run) -> list[str]:
     ]
 
 
+def _connection_errors(run: Run) -> list[str]:
+    hosts = by_key((facts.unreachable, host) for host, facts in run.cluster.gathered_facts.all().items())
+    return [f"{listed(each)} can't be reached: {reason}" for reason, each in hosts.items() if reason]
+
+
 def _final_health(run: Run) -> list[str]:
     probe_results = _final_probe_results(run)
     return review.health_lines(run, probe_results) if probe_results else []
@@ -167,6 +170,6 @@ def _final_probe_results(run: Run) -> ProbeResults:
 
 def _lock_warnings(run: Run) -> list[str]:
     locked = (
-        [] if run.scope.is_dry_run else sorted(host for host in run.cluster.reached if not run.lock_released.get(host))
+        [] if run.scope.is_review else sorted(host for host in run.cluster.reached if not run.lock_released.get(host))
     )
     return [f"The lock on {listed(locked)} couldn't be released. The next run takes it over."] if locked else []

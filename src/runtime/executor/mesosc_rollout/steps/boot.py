@@ -14,7 +14,7 @@ def plan(run: Run) -> list[review.Entry]:
     started = started_by(run.rollout.steps)
     selected = set(run.rollout.selected)
     found: dict[str, list[str]] = {}
-    for group in [group for group in run.plan.groups if run.is_tagged(run.rollout, group.service)]:
+    for group in [group for group in run.plan.groups if run.is_tagged(group.service)]:
         for host in group.members:
             is_disabled = host in selected and group.service in run.cluster.facts_of(host).disabled_services
             if is_disabled and (host, group.service) not in started:

@@ -105,7 +105,7 @@ def _is_due(run: Run, change: BundleChange) -> bool:
     if change.is_early:
         # The steps need the open ports, so the change is also due if --tags selects only a service that has steps.
         services = {step.service for step in run.rollout.steps if step.hosts}
-        return run.is_tagged(run.rollout, change.name, change.service) or not services.isdisjoint(run.scope.tags)
+        return run.is_tagged(change.name, change.service, *services)
     # No ports close while some host has yet to open its own.
     if change.action == "close" and run.unopened_hosts:
         return False
@@ -118,4 +118,4 @@ def _is_due(run: Run, change: BundleChange) -> bool:
             return False
         if not change.service and run.remaining(index):
             return False
-    return run.is_tagged(run.rollout, change.name, change.service)
+    return run.is_tagged(change.name, change.service)

@@ -1,1 +1,1 @@
-"""Connects the executor to Ansible. All uses of its private methods are here."""
+"""Connects the executor to Ansible. Start at adapter.py. Only internals.py uses private parts of Ansible."""
