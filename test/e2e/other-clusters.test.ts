@@ -2,7 +2,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, it } from "vitest";
-import { ansibles } from "../helpers/ansibles.ts";
+import { newestAnsible } from "../helpers/ansibles.ts";
 import { runInBash, type Session } from "../helpers/console.ts";
 import { lacks, rollouts } from "../helpers/needs.ts";
 import { startE2eCluster, prepareE2eSuite } from "./boot/e2e-cluster.ts";
@@ -32,9 +32,9 @@ old1
 server1
 `;
 
-const [newest] = ansibles.slice(-1);
+const withDowntime = "-e mesosc_allow_downtime=true";
 
-describe.skipIf(lacks(...rollouts) || newest?.isPresent !== true)("the playbook", () => {
+describe.skipIf(lacks(...rollouts) || !newestAnsible.isPresent)("the playbook", () => {
   const folder = prepareE2eSuite();
   let nodes: Readonly<Record<keyof typeof addresses, Node>>;
   let session: Session;
@@ -55,7 +55,7 @@ describe.skipIf(lacks(...rollouts) || newest?.isPresent !== true)("the playbook"
 
   beforeAll(async () => {
     const lab = await openLab("10.78.0.254");
-    const e2e = await startE2eCluster(folder, lab, blankTrees(lab, Object.keys(addresses)), addresses, newest);
+    const e2e = await startE2eCluster(folder, lab, blankTrees(lab, Object.keys(addresses)), addresses, newestAnsible);
     ({ nodes, session } = e2e);
   });
 
@@ -72,7 +72,7 @@ describe.skipIf(lacks(...rollouts) || newest?.isPresent !== true)("the playbook"
     // The services are now running, and have owners.
     writeFileSync(join(folder, "lab.mesos"), cluster("lab", "lab1").replace("tickTime = 500", "tickTime = 700"));
     const before = await stateOf(nodes.old1);
-    expect(await runInBash(`${compile}; ${playbook}`, session)).not.toMatch(/failed=[1-9]/);
+    expect(await runInBash(`${compile}; ${playbook} ${withDowntime}`, session)).not.toMatch(/failed=[1-9]/);
     expect(await tick(nodes.lab1)).toBe("tickTime=700");
     expect(await stateOf(nodes.old1)).toBe(before);
   });
@@ -80,7 +80,11 @@ describe.skipIf(lacks(...rollouts) || newest?.isPresent !== true)("the playbook"
   it("touches only the hosts of its own inventory, even if others are given", async () => {
     writeFileSync(join(folder, "company.ini"), company);
     const before = await stateOf(nodes.old1);
-    const output = await rollOut("lab", cluster("lab", "lab1"), "-i company.ini -i out-old/inventory.yml");
+    const output = await rollOut(
+      "lab",
+      cluster("lab", "lab1"),
+      `-i company.ini -i out-old/inventory.yml ${withDowntime}`,
+    );
     expect(output).toMatch(/^lab1 .* changed=[1-9].* failed=0/m);
     expect(output).not.toMatch(/^(old1|server1) /m);
     expect(await stateOf(nodes.old1)).toBe(before);

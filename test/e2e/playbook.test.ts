@@ -1,20 +1,26 @@
-// The installed Ansible takes an ensemble through its life cycle. other-clusters.test.ts runs the newest Ansible.
+// The playbook takes an ensemble through its life cycle, and keeps the promises of docs/ansible.md. The steps alternate
+// between the oldest and the newest Ansible, and the riskiest run with both.
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, it } from "vitest";
+import { ansibles, newestAnsible, oldestAnsible } from "../helpers/ansibles.ts";
 import { runInBash } from "../helpers/console.ts";
 import { lacks, rollouts } from "../helpers/needs.ts";
 import { prepareE2eSuite, startE2eCluster, type E2eCluster } from "./boot/e2e-cluster.ts";
 import { openLab, type Lab } from "./boot/lab.ts";
 import type { Node } from "./boot/node.ts";
 import { outputOf } from "./boot/services.ts";
+import { onTerminal } from "./boot/terminal.ts";
 import { blankTrees } from "./boot/trees.ts";
 import { leaderOf, untilModes } from "./boot/zookeeper.ts";
 
 const addresses = { z1: "10.77.0.1", z2: "10.77.0.2", z3: "10.77.0.3", z4: "10.77.0.4" };
 const password = "password-of-the-app";
 
-const cluster = (size: number, connections: number): string => `cluster c { os = debian12  firewall = none }
+const playbook = "ansible-playbook -i out/inventory.yml out/rollout.yml";
+const compile = "mesosc compile prod.mesos -o out/ --format ansible";
+
+const cluster = (size: number, connections: number, more = ""): string => `cluster c { os = debian12  firewall = none }
 node z[1..${size}] at 10.77.0.[1..${size}]
 ensemble main on z* { # mesosc: allow ensemble-even it shrinks
   tickTime       = 1000
@@ -22,23 +28,35 @@ ensemble main on z* { # mesosc: allow ensemble-even it shrinks
   users   { app = secret("file:password") }
   jvm     { heap = 128MB }
   service { restart_delay = 1s }
+  ${more}
 }
 `;
 
-describe.skipIf(lacks(...rollouts))("the playbook", () => {
+describe.skipIf(lacks(...rollouts, "sudo", "util-linux") || !newestAnsible.isPresent)("the playbook", () => {
   const folder = prepareE2eSuite();
   let lab: Lab;
   let e2e: E2eCluster<keyof typeof addresses>;
   let three: readonly Node[];
 
-  async function rollOut(text: string, options: string, exitCode = 0): Promise<string> {
-    writeFileSync(join(folder, "prod.mesos"), text);
-    const playbook = `ansible-playbook -i out/inventory.yml out/rollout.yml ${options}`;
-    const command = `mesosc compile prod.mesos -o out/ --format ansible && ${playbook}; echo "exit code $?"`;
-    const output = await runInBash(command, e2e.session);
+  const sessionOf = (ansible = oldestAnsible) => ({
+    ...e2e.session,
+    environment: { ...e2e.session.environment, ...ansible.environment },
+  });
+
+  async function run(command: string, exitCode = 0, ansible = oldestAnsible): Promise<string> {
+    const output = await runInBash(`${command}; echo "exit code $?"`, sessionOf(ansible));
     expect(output.trimEnd().split("\n").at(-1), output).toBe(`exit code ${exitCode}`);
     expect(output).not.toContain(password);
     return output;
+  }
+
+  function rollOut(text: string, options: string, exitCode = 0, ansible = oldestAnsible): Promise<string> {
+    writeFileSync(join(folder, "prod.mesos"), text);
+    return run(`${compile} && ${playbook} ${options}`, exitCode, ansible);
+  }
+
+  async function expectUnlocked(): Promise<void> {
+    for (const node of three) expect(await outputOf(node, "ls", "/var/lib/mesosc")).not.toMatch(/^rollout$/m);
   }
 
   const connections = (): Promise<readonly string[]> =>
@@ -64,7 +82,7 @@ describe.skipIf(lacks(...rollouts))("the playbook", () => {
   });
 
   it("stops the server of a removed host", async () => {
-    await rollOut(cluster(3, 70), "");
+    await rollOut(cluster(3, 70), "", 0, newestAnsible);
     await untilModes(lab, three, ["leader", "follower", "follower"]);
     expect(await outputOf(e2e.nodes.z4, "systemctl", "is-active", "zookeeper")).toBe("inactive");
     expect(await outputOf(e2e.nodes.z4, "systemctl", "is-enabled", "zookeeper")).not.toBe("enabled");
@@ -79,16 +97,26 @@ describe.skipIf(lacks(...rollouts))("the playbook", () => {
     expect(output).toMatch(/^fatal: \[z2\][^]*Rolled back; the service is healthy[^]*No room/m);
     expect(output).not.toMatch(/^z[13] .*changed=[1-9]/m);
     expect(await connections()).toEqual(["70", "70", "70"]);
-    for (const node of three) expect(await outputOf(node, "ls", "/var/lib/mesosc")).not.toMatch(/^rollout$/m);
+    await expectUnlocked();
   });
 
-  it("shows a change, and restarts the leader last", async () => {
-    const leader = await leaderOf(lab, three);
-    const output = await rollOut(cluster(3, 80), "--diff");
+  it.each(ansibles)("shows a change in a dry run, and changes nothing: $name", async (ansible) => {
+    const output = await rollOut(cluster(3, 80), "--check --diff", 0, ansible);
     expect(output).toContain("\n-/etc/zookeeper/conf/zoo.cfg: maxClientCnxns=70\n");
     expect(output).toContain("\n+/etc/zookeeper/conf/zoo.cfg: maxClientCnxns=80\n");
-    const steps = output.split("\nPLAY ").filter((play) => play.startsWith("[step 1 of 1: zookeeper: rolling restart"));
-    const restarted = steps.flatMap((play) => play.match(/(?<=^changed: \[)\w+/gm) ?? []);
+    expect(output).toContain("Would do: step 1 of 1: zookeeper: rolling restart of z[1..3]");
+    expect(output.match(/^z\d .*changed=1 /gm)).toHaveLength(3);
+    expect(await connections()).toEqual(["70", "70", "70"]);
+  });
+
+  it("refuses a stale compile, but runs a copy of the output without Node, and restarts the leader last", async () => {
+    const leader = await leaderOf(lab, three);
+    writeFileSync(join(folder, "prod.mesos"), cluster(3, 81));
+    expect(await run(playbook, 2)).toContain("prod.mesos changed since then");
+    const withoutNode = "mkdir bin && ln -s /usr/bin/{ansible-playbook,ssh,sh} bin && PATH=$PWD/bin";
+    const copy = "mkdir copy && cp -a out out.deployed copy && cd copy";
+    const output = await run(`${copy} && ${withoutNode} ${playbook} && cp out.deployed ..`);
+    const restarted = output.match(/(?<=^done +step 1 +)z\d/gm) ?? [];
     expect(restarted, output).toHaveLength(3);
     expect(restarted.at(-1)).toBe(leader.name);
     expect(await connections()).toEqual(["80", "80", "80"]);
@@ -97,5 +125,79 @@ describe.skipIf(lacks(...rollouts))("the playbook", () => {
   it("leaves nothing to do for apply, which leaves nothing to do for the playbook", async () => {
     expect(await e2e.succeed(cluster(3, 80))).toContain("No changes.");
     expect(await rollOut(cluster(3, 80), "--check --diff")).not.toMatch(/changed=[1-9]/);
+  });
+
+  it("fails with --check if the real run is refused, as it is after drift with keep_drift", async () => {
+    await e2e.nodes.z1.run("sed", "-i", "s/Cnxns=80/Cnxns=5/", "/etc/zookeeper/conf/zoo.cfg");
+    for (const flags of ["--check", ""])
+      expect(await run(`${playbook} -e mesosc_keep_drift=true ${flags}`, 2)).toContain("zoo.cfg on z1");
+    expect(await connections()).toEqual(["5", "80", "80"]);
+  });
+
+  it("recreates the state file, and selects node-level files by their tag", async () => {
+    const text = cluster(3, 80, 'backup { to = "/var/backups/zookeeper" }');
+    await run("rm out.deployed");
+    await rollOut(text, "--check");
+    const output = await rollOut(text, "--tags zookeeper-backup", 0, newestAnsible);
+    // On z1, the files wait for the correction of the drift.
+    expect(output).toContain("Installed zookeeper-backup on z2 and z3.");
+    expect(await connections()).toEqual(["5", "80", "80"]);
+    await rollOut(cluster(3, 80), "--tags zookeeper");
+    expect(await connections()).toEqual(["80", "80", "80"]);
+  });
+
+  it("requires consent to downtime, as a variable that its refusal prints", async () => {
+    const text = cluster(3, 80, "electionPort = 3999");
+    for (const flags of ["--check", ""])
+      expect(await rollOut(text, flags, 2)).toContain("-e mesosc_allow_downtime=true");
+    await rollOut(text, "--check -e mesosc_allow_downtime=true");
+    expect(await outputOf(e2e.nodes.z1, "cat", "/etc/zookeeper/conf/zoo.cfg")).not.toContain("3999");
+  });
+
+  // With the play's host in these templates, the probes would all reach one server.
+  it.each(ansibles)("stops in order at Ctrl-C, with templated addresses, sudo and vaults: $name", async (ansible) => {
+    const [before, after] = ansible === oldestAnsible ? ["80", 81] : ["81", 82];
+    const user = "useradd -m -p '*' deploy; echo 'deploy ALL=(ALL) NOPASSWD: ALL' >/etc/sudoers.d/deploy";
+    await Promise.all(three.map((node) => node.run("sh", "-c", user)));
+    writeFileSync(join(folder, "prod.mesos"), cluster(3, after));
+    const variables = `ansible_host: "10.77.0.{{ inventory_hostname[1:] }}"
+ansible_user: deploy
+ansible_become: true
+ansible_pipelining: false
+ansible_remote_tmp: /home/deploy/tmp
+mesosc_pause: 2
+`;
+    writeFileSync(join(folder, "variables.yml"), variables);
+    const vault = "--vault-password-file vault-password";
+    const encrypt = `echo key >vault-password && ansible-vault encrypt ${vault} variables.yml out/z*/.services/zookeeper.sh`;
+    const distribute = "mkdir out/host_vars && for each in z1 z2 z3; do cp variables.yml out/host_vars/$each.yml; done";
+    await run(`${compile} && ${encrypt} && ${distribute}`, 0, ansible);
+
+    const terminal = onTerminal(
+      `sh -c 'trap : INT; ${playbook} ${vault} 2>&1 | (trap "" INT; cat)'`,
+      sessionOf(ansible),
+    );
+    await terminal.until("restart zookeeper on");
+    terminal.type("\u0003");
+    const screen = await terminal.end();
+    expect(screen).toMatch(/Finishing the current action[^]*^done +step 1 +z\d[^]*^Still to do/m);
+    expect(
+      (await connections()).filter((each) => each === before),
+      screen,
+    ).toHaveLength(2);
+    await expectUnlocked();
+
+    await run(`${playbook} ${vault} && rm -r out`, 0, ansible);
+    await untilModes(lab, three, ["leader", "follower", "follower"]);
+    expect(await connections()).toEqual([after, after, after].map(String));
+  });
+
+  it("has the exit code of apply if a host is unreachable: 0, unless the host is needed", async () => {
+    await e2e.nodes.z3.run("systemctl", "stop", "ssh-of-the-test");
+    await e2e.nodes.z3.run("pkill", "sshd");
+    await e2e.succeed(cluster(3, 82));
+    expect(await rollOut(cluster(3, 82), "")).toContain("z3 can't be reached, and was skipped");
+    await e2e.fail(cluster(3, 83));
+    expect(await rollOut(cluster(3, 83), "", 2)).toContain("z3 can't be reached");
   });
 });

@@ -48,10 +48,6 @@ export const needs = {
   compressors: { debian: "xz-utils bzip2 zstd", isMet: () => hasPrograms("xz", "bzip2", "zstd") },
   curl: { debian: "curl" },
   dash: { debian: "dash" },
-  "debian-ansible": {
-    debian: "ansible-core",
-    isMet: () => succeeds("/usr/bin/python3", "-c", "import ansible, jinja2, yaml"),
-  },
   debootstrap: { debian: "debootstrap dpkg-dev", isMet: () => hasPrograms("debootstrap", "dpkg-scanpackages") },
   docker: { debian: "docker.io" },
   emacs: { debian: "emacs-nox" },

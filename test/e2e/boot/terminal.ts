@@ -7,9 +7,9 @@ import type { Session } from "../../helpers/console.ts";
 
 const program = `"${process.execPath}" "${join(import.meta.dirname, "../../../dist/mesosc.js")}"`;
 
-/** `command` is a shell command that starts with `mesosc`. */
+/** `command` is a shell command. If it starts with `mesosc`, that is the build in dist/. */
 export function onTerminal(command: string, { folder, environment, enter = [] }: Session) {
-  const line = `cd "${folder}" && exec ${command.replace("mesosc", program)}`;
+  const line = `cd "${folder}" && exec ${command.replace(/^mesosc/, program)}`;
   const [first = "", ...words] = [...enter, "script", "--quiet", "--return", "--command", line, "/dev/null"];
   const child = spawn(first, words, { env: { ...process.env, SHELL: "/bin/sh", TERM: "xterm", ...environment } });
   const closed = once(child, "close");

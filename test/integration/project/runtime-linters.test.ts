@@ -1,5 +1,5 @@
 // The playbook's scripts pass the linters and type checkers.
-import { copyFileSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { mesosc } from "../../helpers/cli.ts";
@@ -53,14 +53,11 @@ test.skipIf(lacks("ruff")).each([["check"], ["format", "--diff"]])("ruff %s has 
   expect({ status, output: stdout + stderr }).toEqual({ status: 0, output: "" });
 });
 
-test.skipIf(lacks("ansible-lint"))("ansible-lint has no findings in a project with planned steps", async () => {
+test.skipIf(lacks("ansible-lint"))("ansible-lint has no findings", async () => {
   const cluster = readFileSync(join(root, "fixtures/walkthrough/cluster.mesos"), "utf8");
   const project = temporaryFolder({ "c.mesos": cluster });
   const compile = ["compile", "c.mesos", "-o", "out", "--format", "ansible"];
-  await mesosc(compile, { folder: project });
-  copyFileSync(join(project, "out/master1/.services/records"), join(project, "out.deployed"));
   expect(await mesosc(compile, { folder: project })).toMatchObject({ exitCode: 0 });
-  expect(readFileSync(join(project, "out/rollout.yml"), "utf8")).toContain("step 1 of");
   const lint = ["ansible-lint", "--offline", "--strict", "--nocolor", "--profile=production", "rollout.yml"];
   const { status, stdout, stderr } = await runAsync("env", ["-C", join(project, "out"), `HOME=${project}`, ...lint]);
   expect(status, stdout + stderr).toBe(0);

@@ -1,4 +1,4 @@
-// The simulated Ansible runs the same tasks and host commands as the real one, if the hosts give both the same replies.
+// The playbook sends the same commands and has the same outcome as the simulation, if the hosts give both the same replies.
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
@@ -9,11 +9,9 @@ import { lacks } from "../../helpers/needs.ts";
 import { simulate } from "../../simulation/driver.ts";
 import { typicalRollouts } from "../../simulation/inputs.ts";
 
-type Task = readonly [name: string, host: string, item: string];
-
 interface Recording {
   readonly status: number;
-  readonly tasks: readonly Task[];
+  readonly summary: string;
   /** By address. */
   readonly replies: Readonly<Record<string, readonly { readonly command: string }[]>>;
   readonly state: string;
@@ -34,16 +32,7 @@ function wordsFor({ limit, tags, check, forks }: Recording["flags"]): readonly s
   ];
 }
 
-/** The hosts of one task finish in any order. */
-function inOrder(tasks: readonly Task[]): readonly string[] {
-  const groups: { readonly name: string; readonly hosts: string[] }[] = [];
-  for (const [name, host, item] of tasks) {
-    const label = `${name} ${item}`;
-    if (groups.at(-1)?.name !== label) groups.push({ name: label, hosts: [] });
-    groups.at(-1)?.hosts.push(host);
-  }
-  return groups.map(({ name, hosts }) => `${name}: ${hosts.toSorted().join()}`);
-}
+const withoutDuration = (summary: string): string => summary.replace(/ \d+ s\./, "");
 
 describe.skipIf(lacks("python3", "ansible"))("the real Ansible agrees", () => {
   test.each([
@@ -71,23 +60,21 @@ describe.skipIf(lacks("python3", "ansible"))("the real Ansible agrees", () => {
       `REPLAY=${folder}`,
       `ANSIBLE_CONNECTION_PLUGINS=${plugins}/connection`,
       `ANSIBLE_CALLBACK_PLUGINS=${plugins}/callback`,
-      "ANSIBLE_STDOUT_CALLBACK=tasks",
+      "ANSIBLE_STDOUT_CALLBACK=summary",
       "ansible-playbook",
       "--connection=replay",
       "--inventory=inventory.yml",
+      "--extra-vars=mesosc_allow_downtime=true",
       ...wordsFor(simulated.flags),
       "rollout.yml",
     ]);
 
-    // The other lines show the progress of a drain.
-    const tasks = stdout
-      .split("\n")
-      .filter((line) => line.startsWith("["))
-      .map((line) => JSON.parse(line) as Task);
-    expect(inOrder(tasks), stderr).toEqual(inOrder(simulated.tasks));
+    const summary = (JSON.parse(stdout || "[]") as string[]).join("\n");
+    expect(withoutDuration(summary), stderr).toBe(withoutDuration(simulated.summary));
+    const latest = readFileSync(join(folder, "latest"), "utf8");
     expect(status).toBe(simulated.status);
     for (const [address, replies] of Object.entries(simulated.replies)) {
-      const commands = readFileSync(join(folder, `${address}.commands`), "utf8")
+      const commands = readFileSync(join(folder, `${address}.${latest}.commands`), "utf8")
         .trimEnd()
         .split("\n");
       expect(commands, address).toEqual(replies.map(({ command }) => command));

@@ -1,27 +1,84 @@
-// Every supported version of Ansible accepts the playbook.
-import { readFileSync } from "node:fs";
+// The playbook with the oldest and the newest Ansible. A stand-in for ssh records its arguments, and reaches no host.
+import { chmodSync, existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { ansibles } from "../../helpers/ansibles.ts";
 import { runInBash } from "../../helpers/console.ts";
 import { temporaryFolder } from "../../helpers/folder.ts";
 
-const walkthrough = readFileSync(join(import.meta.dirname, "../../../fixtures/walkthrough/cluster.mesos"));
+const cluster = `cluster c { os = debian12  firewall = none }
+node z[1..3] at 10.79.0.[1..3]
+ensemble main on z*
+`;
+const ssh = `#!/bin/sh
+echo "$*" >>"$0.log"
+echo 'ssh: connect to host: Connection refused' >&2
+exit 255
+`;
+const playbook = "ansible-playbook -i out/inventory.yml out/rollout.yml";
 
 describe.each(ansibles)("$name", ({ name, isPresent, environment }) => {
-  it.skipIf(!isPresent)("accepts the playbook", async () => {
-    const session = { folder: temporaryFolder({ "c.mesos": walkthrough }), environment };
+  /** Compiles the playbook, and runs a command. The output is on one line, because Ansible wraps its errors. */
+  async function run(command: string, files: Readonly<Record<string, string>> = {}) {
+    const folder = temporaryFolder({ "c.mesos": cluster, ssh, ...files });
+    chmodSync(join(folder, "ssh"), 0o755);
+    const own = { HOME: folder, ANSIBLE_SSH_EXECUTABLE: join(folder, "ssh") };
+    const session = { folder, environment: { ...environment, ...own } };
     await runInBash("mesosc compile c.mesos -o out/ --format ansible", session);
-    const playbook = "ansible-playbook -i out/inventory.yml out/rollout.yml";
-    expect(await runInBash(`${playbook} --syntax-check`, session)).toBe("\nplaybook: out/rollout.yml\n");
-    const release = /[\d.]+$/.exec(name)?.[0] ?? "";
-    expect(await runInBash(`${playbook} --version`, session)).toContain(`[core ${release}`);
+    const output = (await runInBash(`${command}; echo status $?`, session)).replace(/\s+/g, " ").trim();
+    const log = join(folder, "ssh.log");
+    return { output, connections: existsSync(log) ? readFileSync(log, "utf8").trimEnd().split("\n") : [] };
+  }
+
+  it.skipIf(!isPresent)("accepts the playbook, and lists its tags", async () => {
+    const { output } = await run(`${playbook} --version && ${playbook} --syntax-check && ${playbook} --list-tags`);
+    expect(output).toContain(`[core ${/[\d.]+$/.exec(name)?.[0] ?? ""}`);
+    expect(output).toMatch(/TASK TAGS: \[always, zookeeper\] status 0$/);
+  });
+
+  it.skipIf(!isPresent)("connects to each host with its own variables, even if they are templates", async () => {
+    const variables = `ansible_host: "10.79.1.{{ inventory_hostname[1:] }}"
+ansible_port: "220{{ inventory_hostname[1:] }}"
+ansible_user: "user-{{ inventory_hostname }}"
+ansible_ssh_common_args: "-J jump-{{ inventory_hostname_short }}"
+`;
+    const files = Object.fromEntries([1, 2, 3].map((number) => [`host_vars/z${number}.yml`, variables]));
+    const { output, connections } = await run(`cp -r host_vars out/ && ${playbook}`, files);
+    const targets = connections.map((line) =>
+      /Port=(\d+) .*User="(\S+)".* -J (\S+) .* (10\.\S+) /.exec(line)?.slice(1),
+    );
+    expect([...new Set(targets.map(String))].sort(), output).toEqual(
+      [1, 2, 3].map((each) => `220${each},user-z${each},jump-z${each},10.79.1.${each}`),
+    );
+    expect(output).toMatch(/Connection refused.* status 2$/);
+  });
+
+  it.skipIf(!isPresent).each([
+    ["--tags zookeper", "Unknown tag zookeper. Did you mean zookeeper?"],
+    ["--skip-tags zookeeper", "--skip-tags zookeeper isn't supported."],
+    ["--start-at-task Summary", "A run has to start at its first task."],
+  ])("rejects %s before it connects", async (flags, message) => {
+    const { output, connections } = await run(`${playbook} ${flags}`);
+    expect(output).toContain(message);
+    expect(output).toMatch(/status 2$/);
+    expect(connections).toEqual([]);
+  });
+
+  it.skipIf(!isPresent)("fails before it connects if Ansible lacks a private method", async () => {
+    const plugin = `from ansible.plugins.action import ActionBase
+from ansible.plugins.callback import CallbackBase
+del ActionBase._fixup_perms2
+class CallbackModule(CallbackBase):
+    CALLBACK_VERSION, CALLBACK_TYPE, CALLBACK_NAME = 2.0, "aggregate", "future"
+`;
+    const command = `ANSIBLE_CALLBACK_PLUGINS=$PWD/plugins ${playbook}`;
+    const { output, connections } = await run(command, { "plugins/future.py": plugin });
+    expect(output).toMatch(/doesn't work with ansible-core \S+, which lacks _fixup_perms2\..* status 2$/);
+    expect(connections).toEqual([]);
   });
 
   it.skipIf(!isPresent)("fails without the generated inventory, instead of matching no host", async () => {
-    const session = { folder: temporaryFolder({ "c.mesos": walkthrough, "own.ini": "" }), environment };
-    await runInBash("mesosc compile c.mesos -o out/ --format ansible", session);
-    const output = await runInBash("ansible-playbook -i own.ini out/rollout.yml; echo status $?", session);
-    expect(output.replace(/\s+/g, " ")).toMatch(/This playbook requires its own inventory.* status [1-9]/);
+    const { output } = await run("ansible-playbook -i own.ini out/rollout.yml", { "own.ini": "" });
+    expect(output).toMatch(/This playbook requires its own inventory.* status [1-9]/);
   });
 });
