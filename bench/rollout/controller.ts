@@ -94,6 +94,8 @@ export interface Controller {
 export function openController(lab: Lab): Controller {
   const folder = mkdtempSync(join(tmpdir(), "controller-"));
   writeFileSync(join(folder, "ssh_config"), sshConfig(join(folder, "key")));
+  // Overrides the settings of a test run, whose codes the previous release may lack.
+  writeFileSync(join(folder, "mesosc.json"), "{}");
   let runCount = 0;
 
   async function time(script: string): Promise<number> {

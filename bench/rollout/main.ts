@@ -63,7 +63,7 @@ async function printAgents(): Promise<void> {
   const previous = previousRelease();
   const before = await measureUnchangedPlaybook(previous.program);
   const now = await measureUnchangedPlaybook(current);
-  printRow(`playbook: run without changes on ${agentCount} agents`, inSeconds(now), `${(now / before).toFixed(2)} ×`);
+  printRatio(`playbook: run without changes on ${agentCount} agents`, inSeconds(now), now / before, 0.6);
   printRow(`  mesosc ${previous.version}`, inSeconds(before));
 }
 
