@@ -17,15 +17,10 @@ export const newestAnsible = downloadedAnsible("2.22.1");
 /** For `describe.each(ansibles)("$name", …)`, with `it.skipIf(!isPresent)`. */
 export const ansibles: readonly Ansible[] = [oldestAnsible, newestAnsible];
 
-/** It needs a newer Python than Debian's, which stays off the PATH. */
+/** It runs with the Python of the tests, whereas Debian's Ansible runs with Debian's. */
 function downloadedAnsible(version: string): Ansible {
-  const commands = [
-    'micromamba create --yes --quiet --prefix "$1" -c conda-forge python=3.13 pip',
-    `"$1/bin/pip" install --quiet ansible-core==${version}`,
-    'mkdir "$1/path"',
-    'ln -s "$1"/bin/ansible* "$1/path"',
-  ];
+  const commands = ['python3 -m venv "$1"', `"$1/bin/pip" install --quiet ansible-core==${version}`];
   const home = installed("ansible", commands.join(" && "));
-  const environment = home === undefined ? {} : { PATH: [join(home, "path"), process.env["PATH"]].join(delimiter) };
+  const environment = home === undefined ? {} : { PATH: [join(home, "bin"), process.env["PATH"]].join(delimiter) };
   return { name: `ansible-core ${version}`, isPresent: home !== undefined, environment };
 }

@@ -1,6 +1,6 @@
 // `npm run test:install` installs everything in the table of needs. It requires root on Debian 12.
 import { spawnSync } from "node:child_process";
-import { mkdirSync } from "node:fs";
+import { mkdirSync, realpathSync } from "node:fs";
 import { join } from "node:path";
 import { findProgram } from "./installed.ts";
 import { needs } from "./needs.ts";
@@ -24,10 +24,12 @@ execute("apt-get", "update");
 execute("apt-get", "install", "--yes", "--no-install-recommends", "--no-upgrade", ...packages);
 
 // ansible-lint brings its own Ansible, which must not replace Debian's on the PATH.
-execute("/usr/bin/python3", "-m", "venv", lintersFolder);
+execute("python3", "-m", "venv", "--clear", lintersFolder);
 execute(join(lintersFolder, "bin/pip"), "install", "--quiet", "--requirement", ".ci/requirements.txt");
 mkdirSync(join(lintersFolder, "path"), { recursive: true });
-// A version manager's Python starts through a script, and is usually built without Debian's optimizations.
-execute("ln", "-sf", "../bin/ruff", "../bin/ansible-lint", "/usr/bin/python3", join(lintersFolder, "path"));
+// A version manager's Python starts through a slow script, so the tests get the interpreter itself.
+const python = realpathSync(join(lintersFolder, "bin/python3"));
+execute("ln", "-sf", python, join(lintersFolder, "path/python3"));
+execute("ln", "-sf", "../bin/ruff", "../bin/ansible-lint", join(lintersFolder, "path"));
 
 execute("npm", "run", "vscode");

@@ -1,7 +1,7 @@
 // Kills a worker that hangs in a loop or in a synchronous child process, where Vitest's timeouts can't fire.
 import { Worker } from "node:worker_threads";
 
-// JavaScript, because a thread of Node 20 can't load TypeScript.
+// JavaScript, because the thread evaluates it as a string.
 const source = `
 const { readFileSync, writeSync } = require("node:fs");
 function descendantsOf(id) {
