@@ -2,9 +2,11 @@
 import {
   EmbeddedActionsParser,
   LLkLookaheadStrategy,
-  type BaseParser,
+  type AlternationLookahead,
   type ILookaheadStrategy,
   type IOrAlt,
+  type IToken,
+  type OptionalLookahead,
 } from "chevrotain";
 import type { Expression, Reference, RuleName, Terminal } from "./notation.ts";
 import { rules } from "./rules.ts";
@@ -56,25 +58,37 @@ export interface RuleHooks<M> {
 
 type Parse = () => unknown;
 
-/** Computes each lookahead function on first use, which shortens start-up: most files use only part of the grammar. */
+/**
+ * Computes each lookahead on first use, which shortens start-up: most files use only part of the grammar. Chevrotain's
+ * lookahead is a function, a table by token type, or the only token type that matches.
+ */
 class LazyLookahead extends LLkLookaheadStrategy {
   override buildLookaheadForAlternation(options: OptionsOf<"buildLookaheadForAlternation">) {
-    return lazy(() => super.buildLookaheadForAlternation(options));
+    const build = () => super.buildLookaheadForAlternation(options);
+    let lookahead: AlternationLookahead | undefined;
+    return function (this: Tokens, alternatives: IOrAlt<unknown>[]): number | undefined {
+      lookahead ??= build();
+      return typeof lookahead === "function" ? lookahead.call(this, alternatives) : lookahead[this.LA(1).tokenTypeIdx];
+    };
   }
 
   override buildLookaheadForOptional(options: OptionsOf<"buildLookaheadForOptional">) {
-    return lazy(() => super.buildLookaheadForOptional(options));
+    const build = () => super.buildLookaheadForOptional(options);
+    let lookahead: OptionalLookahead | undefined;
+    return function (this: Tokens): boolean {
+      lookahead ??= build();
+      if (typeof lookahead === "function") return lookahead.call(this);
+      const next = this.LA(1).tokenTypeIdx;
+      return typeof lookahead === "number" ? next === lookahead : lookahead[next] === true;
+    };
   }
 }
 
 type OptionsOf<Method extends keyof ILookaheadStrategy> = Parameters<Required<ILookaheadStrategy>[Method]>[0];
-type Lookahead<Result> = (this: BaseParser, alternatives?: IOrAlt<unknown>[]) => Result;
 
-function lazy<Result>(build: () => Lookahead<Result>): Lookahead<Result> {
-  let lookahead: Lookahead<Result> | undefined;
-  return function (alternatives) {
-    return (lookahead ??= build()).call(this, alternatives);
-  };
+/** The parser, as a lookahead function receives it. */
+interface Tokens {
+  LA(distance: number): IToken;
 }
 
 export abstract class GrammarParser<M extends Match> extends EmbeddedActionsParser {

@@ -6,7 +6,7 @@ const patches = [
   {
     // `child_process` loads Node's network modules. Commander needs it only for external subcommands, and mesosc has none.
     file: /commander.lib.command\.js$/,
-    replacements: [["require('node:child_process')", "undefined"]],
+    replacements: [["import childProcess from 'node:child_process';", "const childProcess = undefined;"]],
   },
   {
     // Recording a grammar adds and deletes about 100 properties of the parser, which is slow once V8 has optimized its layout.

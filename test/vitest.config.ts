@@ -60,7 +60,7 @@ export default defineConfig(({ mode }) => ({
     // Each worker loads the sources once, so a test must leave modules and globals unchanged.
     isolate: false,
     // Keeps the transformed tests between runs.
-    experimental: { fsModuleCache: true },
+    fsModuleCache: true,
     execArgv: [
       // Fewer garbage collections, which neither discard compiled functions nor compete with other workers for a core.
       "--min-semi-space-size=64",
@@ -69,7 +69,6 @@ export default defineConfig(({ mode }) => ({
       "--single-threaded-gc",
       // Most optimized code doesn't run long enough in a worker to repay its compilation.
       "--no-turbo-inlining",
-      ...(process.version.startsWith("v20.") ? ["--interrupt-budget=1000000"] : []),
     ],
     // test/helpers/suites.ts has the timeouts of tests and hooks.
     expect: { requireAssertions: true, poll: { timeout: waitTimeout } },

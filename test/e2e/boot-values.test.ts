@@ -1,7 +1,7 @@
 // systemd passes arguments and variables to services unchanged, whatever they contain.
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { canQuote, quote } from "../../src/compiler/generate/quote.ts";
 import { runs } from "../helpers/fuzz.ts";
@@ -34,8 +34,8 @@ printf '%s\\0' "$A" "$B" "$@" >"/received/$number.new"
 mv "/received/$number.new" "/received/$number"
 `;
 
-describe.skipIf(lacks(...bootedHosts))("a booted node", () => {
-  const given = fc.sample(values, runs(60));
+describe.skipIf(lacks(...bootedHosts))("a booted node", async () => {
+  const given = await fc.sample(values, runs(60));
   let lab: Lab;
   let node: Node;
 

@@ -1,5 +1,5 @@
 // Generates cluster files with any syntax of the language, in any layout.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { tokenize } from "../../grammar/tokens.ts";
 
 const word = fc.constantFrom(

@@ -1,6 +1,6 @@
 // Collects service definitions for the tests with real init systems: from every example on every kind of operating
 // system, and from generated clusters with hostile values.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { inVersionRange } from "../../src/compiler/catalog/version.ts";
 import { generate } from "../../src/compiler/generate/generate.ts";
 import type { NodeTree, Service } from "../../src/compiler/generate/tree.ts";
@@ -29,7 +29,7 @@ const definitionPath: Readonly<Record<string, RegExp>> = {
 };
 
 /** The distinct definitions under `init` that `reader` reads, including those of `generated` random clusters. */
-export function definitionsUnder(init: string, generated: number, reader = init): readonly Definition[] {
+export async function definitionsUnder(init: string, generated: number, reader = init): Promise<readonly Definition[]> {
   const found = new Map<string, Definition>();
   const addNode = (from: string, flavour: string, { files, services, node }: NodeTree): void => {
     for (const { kind, path, content } of files) {
@@ -67,7 +67,7 @@ export function definitionsUnder(init: string, generated: number, reader = init)
     const least = isFull ? 10 : 10 / platforms.length;
     if (compiled < least) throw new Error(`only ${String(compiled)} examples compile on ${os} with ${init}`);
   }
-  fc.sample(validCluster(init), runs(generated)).forEach((text, index) => {
+  (await fc.sample(validCluster(init), runs(generated))).forEach((text, index) => {
     const answer = add(`generated ${String(index)}`, { "cluster.mesos": text }, {});
     if (answer === "refused") throw new Error(`does not compile:\n${text}`);
   });

@@ -1,5 +1,5 @@
 // Generates strings that try to break out of the quotes and files that they are written to.
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 const pieces = [
   ..."'\"\\$`%;#!*~=: \t\n\r|&<>()aB0-/.,{}[]^@+_\u0085\u0001\u001b\u007fé日😀",

@@ -1,5 +1,5 @@
 // Generates valid clusters of many sizes, versions and packagings, with values that try to break out of their quotes.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { isPrintable } from "../../src/compiler/catalog/types/text.ts";
 import { hostileText } from "./hostile-text.ts";
 import { targets } from "./init.ts";

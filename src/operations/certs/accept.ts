@@ -21,7 +21,8 @@ import {
 } from "./inventory.ts";
 import { relatedFilesOf } from "./layout.ts";
 import { isSignedWithSha1, keyPem, missingKeyUsages, publicKeyOf } from "./x509.ts";
-import { Duplex, PassThrough } from "node:stream";
+import { Duplex, PassThrough, type Readable, type Writable } from "node:stream";
+import type { ReadableWritablePair } from "node:stream/web";
 import { connect, createServer, type TLSSocket } from "node:tls";
 
 export interface DeliveredFile {
@@ -217,6 +218,9 @@ interface Credentials {
  */
 async function handshakeError(credentials: Credentials, isServer: boolean): Promise<string | undefined> {
   const [up, down] = [new PassThrough(), new PassThrough()];
+  // The types of Node.js omit this documented form of `from`.
+  const joined = (readable: Readable, writable: Writable): Duplex =>
+    Duplex.from({ readable, writable } as unknown as ReadableWritablePair);
   let client: TLSSocket | undefined;
   try {
     return await new Promise((resolve, reject) => {
@@ -224,8 +228,8 @@ async function handshakeError(credentials: Credentials, isServer: boolean): Prom
         peer.on("error", reject);
         resolve(peer.authorized ? undefined : String(peer.authorizationError).toLowerCase().replaceAll("_", " "));
       });
-      server.on("tlsClientError", reject).emit("connection", Duplex.from({ readable: up, writable: down }));
-      const socket = Duplex.from({ readable: down, writable: up });
+      server.on("tlsClientError", reject).emit("connection", joined(up, down));
+      const socket = joined(down, up);
       client = connect({ ...credentials, socket, rejectUnauthorized: isServer, checkServerIdentity: () => undefined });
       client.on("error", reject);
     });

@@ -28,10 +28,10 @@ export async function createKey(modulusLength = 2048): Promise<KeyObject> {
 }
 
 export function keyPem(key: KeyObject): string {
-  return key.export({ type: "pkcs8", format: "pem" }).toString();
+  return key.export({ type: "pkcs8", format: "pem" });
 }
 
-export function publicKeyOf(key: KeyObject): Buffer {
+export function publicKeyOf(key: KeyObject): Buffer<ArrayBuffer> {
   return (key.type === "public" ? key : createPublicKey(key)).export({ type: "spki", format: "der" });
 }
 

@@ -1,5 +1,5 @@
 // Formatting any cluster file preserves its syntax and comments, and is idempotent.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { applyFix } from "../../../src/compiler/diagnostics/fixes.ts";
 import { findAllows } from "../../../src/compiler/syntax/allows.ts";
@@ -92,23 +92,23 @@ describe("formatting keeps syntax and comments", () => {
     for (const program of programs) expectFaithful(program);
   });
 
-  test("of the repository's cluster files in random layouts", () => {
+  test("of the repository's cluster files in random layouts", async () => {
     const layouts = fc.constantFrom(...programs).chain(anyLayout);
-    fc.assert(fc.property(layouts.filter(isSound), expectFaithful), runs(500));
+    await fc.assert(fc.property(layouts.filter(isSound), expectFaithful), runs(500));
   });
 
-  test("of generated cluster files in random layouts", () => {
+  test("of generated cluster files in random layouts", async () => {
     const layouts = arbitrarySource.chain(anyLayout);
-    fc.assert(fc.property(layouts.filter(isSound), expectFaithful), runs(1000));
+    await fc.assert(fc.property(layouts.filter(isSound), expectFaithful), runs(1000));
   });
 });
 
-test("formatting a range leaves the rest unchanged, and formatting the whole range equals `format`", () => {
+test("formatting a range leaves the rest unchanged, and formatting the whole range equals `format`", async () => {
   const layouts = fc
     .oneof(fc.constantFrom(...programs), arbitrarySource)
     .chain(anyLayout)
     .filter(isSound);
-  fc.assert(
+  await fc.assert(
     fc.property(layouts, fc.nat(), fc.nat(), (text, one, other) => {
       const source = sourceOf(text);
       const apply = (start: number, end: number): string => {

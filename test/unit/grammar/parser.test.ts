@@ -1,5 +1,5 @@
 // The grammar is unambiguous, the parser accepts what the rules describe, and error recovery handles any tokens.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test, vi } from "vitest";
 import type { Expression } from "../../../grammar/notation.ts";
 import { rules } from "../../../grammar/rules.ts";
@@ -7,7 +7,6 @@ import { tokenize } from "../../../grammar/tokens.ts";
 import { parse } from "../../../src/compiler/syntax/parse.ts";
 import { MesosParser } from "../../../src/compiler/syntax/parser.ts";
 import { runs } from "../../helpers/fuzz.ts";
-import "../../helpers/object-group-by.ts";
 
 test("chevrotain accepts the grammar", () => {
   expect(() => new MesosParser("validate")).not.toThrow();
@@ -36,11 +35,11 @@ const lexeme = fc.constantFrom(
   ],
 );
 
-test.each(["file", "flagValue"] as const)("a %s accepts any tokens without errors from chevrotain", (rule) => {
+test.each(["file", "flagValue"] as const)("a %s accepts any tokens without errors from chevrotain", async (rule) => {
   const parser = new MesosParser("skip-validations");
   // Chevrotain passes each of its errors to this method.
   const saveError = vi.spyOn(parser as unknown as { SAVE_ERROR(): void }, "SAVE_ERROR");
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(lexeme, { maxLength: 40 }), (lexemes) => {
       const text = lexemes.join(" ");
       parser.parse(rule, { uri: "a", name: "a", text }, tokenize(text).tokens, false);
@@ -95,8 +94,8 @@ function derive(expression: Expression, pick: (count: number) => number): string
   }
 }
 
-test("every sentence that the rules describe parses without a diagnostic", () => {
-  fc.assert(
+test("every sentence that the rules describe parses without a diagnostic", async () => {
+  await fc.assert(
     fc.property(fc.array(fc.nat(), { minLength: 20, maxLength: 80 }), (numbers) => {
       const remaining = [...numbers];
       const text = derive(rules.file, (count) => (remaining.pop() ?? 0) % count);

@@ -1,5 +1,5 @@
 // `locateJson` accepts the same input as JSON.parse, and locates the first error.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { JsonError, locateJson } from "../../../src/support/locate-json.ts";
 import { runs } from "../../helpers/fuzz.ts";
@@ -31,13 +31,13 @@ test.each([
   expect(errorIn(json)).toMatchObject({ offset, message });
 });
 
-test("the parser agrees with JSON.parse", () => {
+test("the parser agrees with JSON.parse", async () => {
   const pieces = fc.constantFrom(..."{}[],:-\\e./*0\t\n\f\u00a0\ufeff", '"a"', "1", "true", "null", " ", '"');
   const texts = fc.oneof(
     fc.json(),
     fc.array(pieces, { maxLength: 8 }).map((parts) => parts.join("")),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(texts, (json) => {
       expect(errorIn(json) === undefined).toBe(parses(json));
     }),

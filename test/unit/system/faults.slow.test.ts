@@ -3,7 +3,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync, utimesSync, watch, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { beforeAll, expect, test } from "vitest";
 import { locate } from "../../../src/compiler/emit/output-folder.ts";
 import { mesosc } from "../../helpers/cli.ts";
@@ -54,7 +54,7 @@ test.each(["tree", "tar"] as const)(
     expect((await compile(folder, format, "a")).exitCode).toBe(0);
     let current = "a";
     let kills = 0;
-    const moments = fc.sample(fc.integer({ min: 0, max: 120 }), runs(50));
+    const moments = await fc.sample(fc.integer({ min: 0, max: 120 }), runs(50));
     for (const moment of moments) {
       const next = current === "a" ? "b" : "a";
       if (await killed(folder, format, next, moment)) kills++;

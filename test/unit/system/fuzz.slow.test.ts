@@ -1,5 +1,5 @@
 // Any input, however broken, yields a result whose diagnostics point inside the source.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { printText } from "../../../src/compiler/diagnostics/formats/text.ts";
 import { plain } from "../../../src/compiler/diagnostics/palette.ts";
@@ -93,10 +93,10 @@ test("the invariants hold for the repository's cluster files", () => {
   expect(fewOf(entries).map(({ files, given }) => compileAny(files, given))).toContain("compiled");
 });
 
-test("the invariants hold for cluster files with random changes", () => {
+test("the invariants hold for cluster files with random changes", async () => {
   let compiled = 0;
   const count = runs(1200);
-  fc.assert(
+  await fc.assert(
     fc.property(mutant, ({ files, given }) => {
       if (compileAny(files, given) === "compiled") compiled++;
     }),
@@ -106,14 +106,14 @@ test("the invariants hold for cluster files with random changes", () => {
   expect(compiled).toBeGreaterThan(count.numRuns / 40);
 });
 
-test("the invariants hold for any string", () => {
+test("the invariants hold for any string", async () => {
   const scraps = fc.array(fc.constantFrom(...tokens), { maxLength: 80 }).map((pieces) => pieces.join(""));
   const text = fc.oneof(
     scraps,
     hostileText(() => true),
     fc.string({ unit: anyCharacter, maxLength: 200 }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(text, (each) => {
       compileAny({ "cluster.mesos": each }, {});
     }),
@@ -121,8 +121,8 @@ test("the invariants hold for any string", () => {
   );
 });
 
-test("any valid cluster compiles", () => {
-  fc.assert(
+test("any valid cluster compiles", async () => {
+  await fc.assert(
     fc.property(validCluster(), (text) => {
       const { diagnostics } = analysisOf(text);
       expect(diagnostics.filter(({ code }) => code.severity === "error").map((each) => each.code.code)).toEqual([]);
@@ -139,7 +139,7 @@ masters on ${name}[1..3] { work_dir = "/srv/\${cluster.name}/\${node.name}" }
 framework marathon as ${name} on ${name}1
 `;
 
-test("no name or path can escape from its node's directory", () => {
+test("no name or path can escape from its node's directory", async () => {
   const dots = fc.array(fc.constantFrom("..", ".", "/", "a", "etc", "\\", "%2e", "‥", "．．", " ", "\0", "-"), {
     minLength: 1,
     maxLength: 8,
@@ -148,7 +148,7 @@ test("no name or path can escape from its node's directory", () => {
     dots.map((parts) => parts.join("")),
     hostileText((text) => text !== ""),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(name, (each) => {
       compileAny({ "cluster.mesos": named(each) }, {});
       compileAny(

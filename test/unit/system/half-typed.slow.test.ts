@@ -1,5 +1,5 @@
 // While a declaration is half-typed or has a single typo, diagnostics stay correct and formatting does no harm.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Diagnostic } from "../../../src/compiler/diagnostics/code.ts";
 import { format } from "../../../src/formatter/format.ts";
@@ -134,8 +134,8 @@ const typing = fc.tuple(
   fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true }),
 );
 
-test("both properties hold in any cluster", () => {
-  fc.assert(
+test("both properties hold in any cluster", async () => {
+  await fc.assert(
     fc.property(typing, ([text, which, where]) => {
       const declarations = declarationsOf(text);
       const declaration = declarations[Math.floor(which * declarations.length)];

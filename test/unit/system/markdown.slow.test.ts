@@ -1,5 +1,5 @@
 // Text from a user's files stays text in Markdown: in the plan's comment, and in the editor's hovers.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { Marked, type Token } from "marked";
 import { expect, test } from "vitest";
 import type { MarkupContent } from "vscode-languageserver";
@@ -57,8 +57,8 @@ const pieces = [
 const markup = ["<zz>", "[zz](zz)", "[zz]", "@zz", "#1zz", "*zz*", "_zz_", "~zz~", "www.zz.example", "http://zz"];
 const strings = fc.array(fc.constantFrom(...pieces, ...markup), { maxLength: 12 }).map((parts) => parts.join(""));
 
-test("no string becomes markup, or leaves its cell", () => {
-  fc.assert(
+test("no string becomes markup, or leaves its cell", async () => {
+  await fc.assert(
     fc.property(strings, strings, (first, second) => {
       const cells = [prose(first), codeSpan(second), prose(second)];
       const table = `| a | b | c | d |\n| - | - | - | - |\n| ${cells.map(tableCell).join(" | ")} | last |`;

@@ -1,7 +1,7 @@
 // A password that mesosc recognizes is in no output that others can read, wherever it is used and however it is written.
 import { readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { mesosc } from "../../helpers/cli.ts";
 import { temporaryFolder } from "../../helpers/folder.ts";
@@ -94,7 +94,7 @@ const agents = fc.constantFrom("", "init = sysv", "packaging = tarball");
 const someForms = fc.shuffledSubarray([...forms], { minLength: forms.length });
 
 test("a recognized password is in no readable output", async () => {
-  const property = fc.asyncProperty(stems, someForms, agents, async (stem, chosen, agent) => {
+  const property = fc.property(stems, someForms, agents, async (stem, chosen, agent) => {
     let project = projectWith(stem, chosen, agent);
     const folder = temporaryFolder(project.files);
     const leaks = (text: string): unknown => text.match(new RegExp(`.{0,80}${stem}.{0,20}`, "g"));

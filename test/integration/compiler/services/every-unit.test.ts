@@ -39,8 +39,8 @@ function rootWith(units: readonly Definition[]): { readonly root: string; readon
 }
 
 describe.skipIf(lacks("systemd"))("systemd-analyze verify", () => {
-  test("prints nothing for valid units", () => {
-    const units = [...definitionsUnder("systemd", 8), ...definitionsUnder("sysv", 2, "systemd")];
+  test("prints nothing for valid units", async () => {
+    const units = [...(await definitionsUnder("systemd", 8)), ...(await definitionsUnder("sysv", 2, "systemd"))];
     expect(units.length).toBeGreaterThan(50);
     const { root, names } = rootWith(units);
     const { status, stdout, stderr } = run("systemd-analyze", [

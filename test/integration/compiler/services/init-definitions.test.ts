@@ -2,7 +2,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, describe, expect, it } from "vitest";
 import { canQuote } from "../../../../src/compiler/generate/quote.ts";
 import type { Service } from "../../../../src/compiler/generate/tree.ts";
@@ -85,8 +85,8 @@ describe.skipIf(lacks("systemd"))("systemd", () => {
     expect(verify(service, platform, `${name}.service`)).toBe("");
   });
 
-  it("accepts hostile values", () => {
-    fc.assert(
+  it("accepts hostile values", async () => {
+    await fc.assert(
       fc.property(hostileService, (service) => {
         expect(verify(service, "debian12", "hostile.service")).toBe("");
       }),
@@ -141,19 +141,22 @@ describe.skipIf(lacks("dash"))("an upstart job", () => {
     return (first?.[1] ?? "").replace("/etc/mesosc/lib/log.sh /var/log/upstart", `${library} ${folder}`);
   }
 
-  it.each(["dash", "bash"])("passes exactly its values, in the same process that upstart started (%s)", (shell) => {
-    fc.assert(
-      fc.property(hostileService, (service) => {
-        const body = mainScript({ ...service, command: ["/bin/sh", program, ...service.command], openFiles: 512 });
-        const { stdout } = run(shell, ["-c", `printf '%s\\0' $$; exec ${shell} -e "$0"`, written("main.sh", body)]);
-        const [started, running, value, , , , ...words] = stdout.split("\0").slice(0, -1);
-        expect(running).toBe(started);
-        expect(value).toBe(service.environment[0]?.value);
-        expect(words).toEqual(service.command);
-      }),
-      runs(40),
-    );
-  });
+  it.each(["dash", "bash"])(
+    "passes exactly its values, in the same process that upstart started (%s)",
+    async (shell) => {
+      await fc.assert(
+        fc.property(hostileService, (service) => {
+          const body = mainScript({ ...service, command: ["/bin/sh", program, ...service.command], openFiles: 512 });
+          const { stdout } = run(shell, ["-c", `printf '%s\\0' $$; exec ${shell} -e "$0"`, written("main.sh", body)]);
+          const [started, running, value, , , , ...words] = stdout.split("\0").slice(0, -1);
+          expect(running).toBe(started);
+          expect(value).toBe(service.environment[0]?.value);
+          expect(words).toEqual(service.command);
+        }),
+        runs(40),
+      );
+    },
+  );
 
   it.skipIf(lacks("root"))("switches to another user and that user's groups, without forking", () => {
     const directory = join(folder, "run dir");

@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, describe, expect, it } from "vitest";
 import { canQuote, quote, type QuoteStyle } from "../../../../src/compiler/generate/quote.ts";
 import { runs } from "../../../helpers/fuzz.ts";
@@ -14,8 +14,13 @@ import { lacks } from "../../../helpers/needs.ts";
 const folder = mkdtempSync(join(tmpdir(), "mesosc-quoting-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-function batches(style: QuoteStyle, size: number, count: number, check: (texts: readonly string[]) => void): void {
-  fc.assert(
+async function batches(
+  style: QuoteStyle,
+  size: number,
+  count: number,
+  check: (texts: readonly string[]) => void,
+): Promise<void> {
+  await fc.assert(
     fc.property(
       hostileTexts((text) => canQuote(style, text), size),
       check,
@@ -36,8 +41,8 @@ const shells = ["dash", "bash", "zsh"] as const;
 describe.each(shells)("%s", (shell) => {
   const isInstalled = !lacks(shell);
 
-  it.skipIf(!isInstalled)("reads arguments", () => {
-    batches("shell", 30, 25, (texts) => {
+  it.skipIf(!isInstalled)("reads arguments", async () => {
+    await batches("shell", 30, 25, (texts) => {
       const script = `printf '%s\\0' ${texts.map((text) => quote("shell", text)).join(" ")}\n`;
       expect(
         run(shell, [written("words.sh", script)])
@@ -47,8 +52,8 @@ describe.each(shells)("%s", (shell) => {
     });
   });
 
-  it.skipIf(!isInstalled)("reads an Upstart script, which has no newlines in values", () => {
-    batches("upstart", 30, 25, (texts) => {
+  it.skipIf(!isInstalled)("reads an Upstart script, which has no newlines in values", async () => {
+    await batches("upstart", 30, 25, (texts) => {
       const words = texts.map((text) => quote("upstart", text) || "''").join(" ");
       const script = `newline=$(printf '\\n.')\nnewline=\${newline%.}\nprintf '%s\\0' ${words}\n`;
       expect(script.split("\n")).toHaveLength(4);
@@ -60,8 +65,8 @@ describe.each(shells)("%s", (shell) => {
     });
   });
 
-  it.skipIf(!isInstalled)("reads an environment file", () => {
-    batches("envfile", 30, 25, (texts) => {
+  it.skipIf(!isInstalled)("reads an environment file", async () => {
+    await batches("envfile", 30, 25, (texts) => {
       const path = written("shell.env", texts.map((text, index) => `V${index}=${quote("envfile", text)}\n`).join(""));
       const script = `. ${path}\nprintf '%s\\0' ${texts.map((_, index) => `"$V${index}"`).join(" ")}\n`;
       expect(run(shell, ["-c", script]).stdout.split("\0").slice(0, -1)).toEqual(texts);
@@ -83,8 +88,8 @@ while found[index]:
 `;
 
 describe.skipIf(lacks("python3", "systemd"))("systemd", () => {
-  it("reads an environment file", () => {
-    batches("envfile", 200, 5, (texts) => {
+  it("reads an environment file", async () => {
+    await batches("envfile", 200, 5, (texts) => {
       const path = written("systemd.env", texts.map((text, index) => `V${index}=${quote("envfile", text)}\n`).join(""));
       const { stdout, stderr } = run("python3", ["-c", loadEnvironment, path]);
       expect(stderr).toBe("");
@@ -115,12 +120,12 @@ public class Read {
 `;
 
 describe.skipIf(lacks("java"))("Java", () => {
-  it("reads properties and XML", () => {
-    const [properties = []] = fc.sample(
+  it("reads properties and XML", async () => {
+    const [properties = []] = await fc.sample(
       hostileTexts((text) => canQuote("properties", text), 1000),
       runs(1),
     );
-    const [xml = []] = fc.sample(
+    const [xml = []] = await fc.sample(
       hostileTexts((text) => canQuote("xml", text), 1000),
       runs(1),
     );

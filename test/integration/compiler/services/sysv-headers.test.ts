@@ -9,7 +9,7 @@ import { runOverRoot } from "../../../helpers/overlay.ts";
 import { runAsync } from "../../../helpers/installed.ts";
 import { lacks } from "../../../helpers/needs.ts";
 
-const scripts = definitionsUnder("sysv", 4);
+const scripts = await definitionsUnder("sysv", 4);
 
 test.skipIf(lacks("shellcheck"))("shellcheck accepts every kind of line", async () => {
   expect(new Set(scripts.map(({ flavour }) => flavour))).toEqual(new Set(["debian", "redhat"]));

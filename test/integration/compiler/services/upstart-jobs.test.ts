@@ -11,7 +11,7 @@ import { lacks } from "../../../helpers/needs.ts";
 import { readJob, readOverride, type Job } from "../../../helpers/upstart/job.ts";
 import type { UpstartVersion } from "../../../helpers/upstart/stanzas.ts";
 
-const jobs = definitionsUnder("upstart", 4);
+const jobs = await definitionsUnder("upstart", 4);
 
 function versionOf({ flavour }: Definition): UpstartVersion {
   return flavour === "0.6.5" ? "0.6.5" : "1.12";

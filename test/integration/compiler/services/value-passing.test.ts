@@ -2,7 +2,7 @@
 // the packages' wrappers. A value that can't be passed unchanged must be an error in the cluster file.
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { isPrintable } from "../../../../src/compiler/catalog/types/text.ts";
 import type { CompileResult } from "../../../../src/surfaces/library/api.ts";
@@ -263,9 +263,9 @@ function readReceived(tree: string, service: ServiceName, { mesos, marathon, chr
   return { environment, options, jvm: (name) => java.properties.get(name) };
 }
 
-describe.skipIf(lacks("namespaces", "start-stop-daemon", "dash"))("values reach their process", () => {
+describe.skipIf(lacks("namespaces", "start-stop-daemon", "dash"))("values reach their process", async () => {
   // In full, these are 11,640 values.
-  const batches = fc.sample(hostileTexts(isPrintable, places.length), runs(6));
+  const batches = await fc.sample(hostileTexts(isPrintable, places.length), runs(6));
 
   test.each(
     cases.flatMap((each) =>

@@ -1,7 +1,7 @@
 // mesosc accepts exactly the JAAS files that Java's own parser accepts.
 import { execFileSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { jaasError } from "../../../../src/compiler/model/java/jaas-syntax.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
@@ -40,8 +40,8 @@ const file = fc
     return parts.join("");
   });
 
-test.skipIf(lacks("java"))("generated files get the same verdict as from Java", () => {
-  const files = fc.sample(file, runs(40_000));
+test.skipIf(lacks("java"))("generated files get the same verdict as from Java", async () => {
+  const files = await fc.sample(file, runs(40_000));
   const folder = temporaryFolder({ inputs: files.map((each) => `${Buffer.from(each).toString("base64")}\n`).join("") });
   const reader = fileURLToPath(new URL("ReadJaas.java", import.meta.url));
   const output = execFileSync("java", [...quickJava.split(" "), reader, `${folder}/inputs`], { encoding: "utf8" });

@@ -1,7 +1,7 @@
 // Compares the projects that mesosc resolves with the output of the real `docker compose config`, which needs no engine.
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { listServices, resolveProject, selectedBy } from "../../../../src/readers/hosts/containers/compose/compose.ts";
 import type { ContainerSpec } from "../../../../src/readers/hosts/containers/container-spec.ts";
@@ -89,8 +89,8 @@ function summarize({ image, variables, command, ports = [], mounts = [] }: Conta
   };
 }
 
-describe.skipIf(home === undefined)("docker compose config", () => {
-  const projects = fc.sample(generatedProject, { numRuns: 120, seed });
+describe.skipIf(home === undefined)("docker compose config", async () => {
+  const projects = await fc.sample(generatedProject, { numRuns: 120, seed });
 
   test.each(projects.map((project, index) => [index, project] as const))(
     "resolves project %i like mesosc",

@@ -1,5 +1,5 @@
 // Generates Compose projects that combine includes, `extends`, overrides, tags, profiles and variables.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Files } from "../../../helpers/daemon-files.ts";
 
 export interface GeneratedProject {

@@ -1,5 +1,5 @@
 import { isIPv4 as nodeIsIPv4, isIPv6 as nodeIsIPv6 } from "node:net";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { isIPv4, isIPv6 } from "../../../../src/compiler/catalog/ip-address.ts";
 import { runs } from "../../../helpers/fuzz.ts";
@@ -35,8 +35,8 @@ const groups = fc
   )
   .map(([parts, gap, end]) => [...parts.slice(0, gap), ...(gap < 9 ? [""] : []), ...parts.slice(gap)].join(":") + end);
 
-test("accepts the same addresses as Node.js", () => {
-  fc.assert(
+test("accepts the same addresses as Node.js", async () => {
+  await fc.assert(
     fc.property(fc.oneof(soup, groups, fc.ipV4(), fc.ipV6(), fc.string()), (text) => {
       expect([isIPv4(text), isIPv6(text)]).toEqual([nodeIsIPv4(text), nodeIsIPv6(text)]);
     }),

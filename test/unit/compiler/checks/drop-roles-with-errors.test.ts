@@ -1,5 +1,5 @@
 // An error in one role neither hides problems in others nor causes follow-on errors.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { knownCodes } from "../../../../src/compiler/codes.generated.ts";
 import type { Diagnostic } from "../../../../src/compiler/diagnostics/code.ts";
@@ -187,8 +187,8 @@ describe("an error causes no follow-on errors", () => {
     expectNoFollowOnErrors(program);
   });
 
-  test("in any cluster", () => {
-    fc.assert(fc.property(validCluster(), expectNoFollowOnErrors), runs(10));
+  test("in any cluster", async () => {
+    await fc.assert(fc.property(validCluster(), expectNoFollowOnErrors), runs(10));
   });
 
   test("a cluster with all daemons has only the expected diagnostics", () => {

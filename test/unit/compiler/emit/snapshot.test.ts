@@ -1,5 +1,5 @@
 // The text of a snapshot.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { printSnapshot } from "../../../../src/compiler/emit/snapshot.ts";
 import { snapshotDifference } from "../../../../src/compiler/emit/snapshot-diff.ts";
@@ -87,7 +87,7 @@ function filesOf(trees: ClusterTrees): Record<string, string> {
   );
 }
 
-test("every file can be restored from a snapshot, whatever its content", () => {
+test("every file can be restored from a snapshot, whatever its content", async () => {
   const literals = [
     "\n",
     "\r\n",
@@ -149,7 +149,7 @@ test("every file can be restored from a snapshot, whatever its content", () => {
       `${first.node}: added file /new\n+ 0644 root:root\n`,
     );
   });
-  fc.assert(property, runs(600));
+  await fc.assert(property, runs(600));
 });
 
 test("without secrets, the golden cases have the same files, modes and owners as with them", async () => {

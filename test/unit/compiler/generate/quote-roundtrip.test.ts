@@ -1,5 +1,5 @@
 // Parsers that follow each format's manual read back exactly the string that was quoted.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { canQuote, quote, type QuoteStyle } from "../../../../src/compiler/generate/quote.ts";
 import { hostileText } from "../../../helpers/hostile-text.ts";
@@ -64,8 +64,8 @@ function readProperty(text: string): string {
     );
 }
 
-function property(style: QuoteStyle, read: (quoted: string) => string): void {
-  fc.assert(
+async function property(style: QuoteStyle, read: (quoted: string) => string): Promise<void> {
+  await fc.assert(
     fc.property(
       hostileText((text) => canQuote(style, text)),
       (text) => {
@@ -77,24 +77,24 @@ function property(style: QuoteStyle, read: (quoted: string) => string): void {
 }
 
 describe("quoting and parsing returns the same string", () => {
-  it("for an argument in a systemd unit", () => {
-    property("systemd", (quoted) => readCommand(quoted, "expanded").join("\0"));
+  it("for an argument in a systemd unit", async () => {
+    await property("systemd", (quoted) => readCommand(quoted, "expanded").join("\0"));
   });
 
-  it("for an assignment in a systemd unit, where $ has no special meaning", () => {
-    property("systemd-assignment", (quoted) => readCommand(quoted, "plain").join("\0"));
+  it("for an assignment in a systemd unit, where $ has no special meaning", async () => {
+    await property("systemd-assignment", (quoted) => readCommand(quoted, "plain").join("\0"));
   });
 
-  it("for the rest of a line in a systemd unit", () => {
-    property("systemd-line", (quoted) => expand(quoted.trim(), "plain"));
+  it("for the rest of a line in a systemd unit", async () => {
+    await property("systemd-line", (quoted) => expand(quoted.trim(), "plain"));
   });
 
-  it("for a Java property", () => {
-    property("properties", readProperty);
+  it("for a Java property", async () => {
+    await property("properties", readProperty);
   });
 
-  it("for JSON", () => {
-    property("json", (quoted) => String(JSON.parse(quoted)));
+  it("for JSON", async () => {
+    await property("json", (quoted) => String(JSON.parse(quoted)));
   });
 });
 
@@ -107,8 +107,8 @@ describe("quoted strings have no line breaks", () => {
     "upstart",
     "properties",
     "json",
-  ])("for %s", (style) => {
-    fc.assert(
+  ])("for %s", async (style) => {
+    await fc.assert(
       fc.property(
         hostileText((text) => canQuote(style, text)),
         (text) => {

@@ -1,13 +1,13 @@
 // A node's generated files match its record. See also system/corpus.slow.test.ts.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { analysisOf } from "../../../helpers/analyze.ts";
 import { runs } from "../../../helpers/fuzz.ts";
 import { hasInvisibleValue, validCluster } from "../../../helpers/valid-cluster.ts";
 import { differences } from "./read-back.ts";
 
-test("generated clusters with values that are hard to quote match their records", () => {
-  fc.assert(
+test("generated clusters with values that are hard to quote match their records", async () => {
+  await fc.assert(
     fc.property(validCluster(), (source) => {
       fc.pre(!hasInvisibleValue(source));
       const { checked } = analysisOf(source);

@@ -1,6 +1,6 @@
 // The parser handles any input, with valid spans and without quadratic work.
 import { readFileSync } from "node:fs";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { describe as inWords } from "../../../../src/compiler/diagnostics/describe.ts";
 import { findAllows } from "../../../../src/compiler/syntax/allows.ts";
@@ -78,8 +78,8 @@ const scraps = fc.array(scrap, { maxLength: 60 }).map((pieces) => pieces.join(""
 test.each([
   ["of language fragments", scraps],
   ["of any characters", fc.string({ unit: anyCharacter, maxLength: 80 })],
-])("any source %s parses", (_, texts) => {
-  fc.assert(
+])("any source %s parses", async (_, texts) => {
+  await fc.assert(
     fc.property(texts, fc.nat(500), (text, offset) => {
       const { file, diagnostics } = parseAny(text);
       for (const diagnostic of diagnostics) expect(inWords(diagnostic).message).not.toMatch(/undefined|NaN|\n/);

@@ -1,5 +1,5 @@
 // The order of the groups' stages, compared with an exhaustive search.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { assert, describe, expect, test } from "vitest";
 import { sha256 } from "../../../../src/compiler/emit/digest.ts";
 import { recordOf } from "../../../../src/compiler/record/record-of.ts";
@@ -57,14 +57,14 @@ function verdictOn(change: Change): string {
   return oracle.hasSafeOrder() ? "WRONG: refused, but a safe order exists" : "refused";
 }
 
-function sampleOf(changes: readonly Change[], count: number): readonly Change[] {
-  return isFull ? changes : fewOf(fc.sample(fc.constantFrom(...changes), { numRuns: count, seed }));
+async function sampleOf(changes: readonly Change[], count: number): Promise<readonly Change[]> {
+  return isFull ? changes : fewOf(await fc.sample(fc.constantFrom(...changes), { numRuns: count, seed }));
 }
 
 test.each([
-  ["single changes", sampleOf(singleChanges, 30)],
-  ["TLS modes", sampleOf(tlsChanges, 20)],
-  ["pairs of changes", sampleOf(pairedChanges, 40)],
+  ["single changes", await sampleOf(singleChanges, 30)],
+  ["TLS modes", await sampleOf(tlsChanges, 20)],
+  ["pairs of changes", await sampleOf(pairedChanges, 40)],
 ])("every planned order is safe, and a change is refused only if no order is: %s", (title, changes) => {
   const verdicts = changes.map((change) => ({ name: change.name, verdict: verdictOn(change) }));
   if (isFull) {

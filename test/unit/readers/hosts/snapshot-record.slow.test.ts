@@ -1,7 +1,7 @@
 // The record that is recovered from a snapshot gives the same verdict as the record of the cluster file.
 import { cpSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { analyze, type Analysis } from "../../../../src/compiler/analysis.ts";
 import { describe as describeDiagnostic } from "../../../../src/compiler/diagnostics/describe.ts";
@@ -126,8 +126,8 @@ describe("an unchanged cluster has no changes", () => {
     }
   });
 
-  test("with values that are hard to quote", () => {
-    for (const source of fc.sample(validCluster(), runs(100))) expectUnchanged(analysisOf(source), source);
+  test("with values that are hard to quote", async () => {
+    for (const source of await fc.sample(validCluster(), runs(100))) expectUnchanged(analysisOf(source), source);
   });
 
   test.each(["10.0.1.", "host-", "fd00::"])("with agents at %sN", (prefix) => {

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import fastGlob from "fast-glob";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { storeOf, type FileStore } from "../../../../src/readers/hosts/files/node-files.ts";
 import { importCluster } from "../../../../src/readers/import/import-cluster.ts";
@@ -127,7 +127,7 @@ test.each(fewOf(cases))("%s", async (goldenCase) => {
     const output = files.filter(({ path }) => read.has(`${node} ${path}`) && !(isRunning && path.endsWith(".service")));
     return output.flatMap((file) => (file.kind === "file" ? valuesIn(node, file) : []));
   });
-  const chosen = isFull ? all : fc.sample(fc.constantFrom(...all), { seed, numRuns: sample });
+  const chosen = isFull ? all : await fc.sample(fc.constantFrom(...all), { seed, numRuns: sample });
   const missed: string[] = [];
   for (const value of chosen) {
     const { node, path, shown, start, text } = value;

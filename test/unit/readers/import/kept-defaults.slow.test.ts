@@ -1,5 +1,5 @@
 // Tests that an imported cluster file adds nothing to a daemon that runs with its own defaults.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { inVersionRange } from "../../../../src/compiler/catalog/version.ts";
 import { messageOf } from "../../../../src/compiler/diagnostics/describe.ts";
@@ -86,7 +86,7 @@ test.each(fewOf(layouts))("$name without any of mesosc's defaults", async ({ che
 
 test("generated clusters, in which each node lacks different defaults", async () => {
   await fc.assert(
-    fc.asyncProperty(validCluster(), fc.func(fc.boolean()), async (source, drops) => {
+    fc.property(validCluster(), fc.func(fc.boolean()), async (source, drops) => {
       const { checked } = analysisOf(source);
       fc.pre(checked !== undefined && !hasInvisibleValue(source));
       await expectNoChange(withoutDerived(checked, (name, { node }) => drops(name, node.name)));

@@ -1,5 +1,5 @@
 // Tests that compiling and then importing a cluster preserves its meaning. See also system/corpus.slow.test.ts.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { analysisOf } from "../../../helpers/analyze.ts";
 import { runs } from "../../../helpers/fuzz.ts";
@@ -8,7 +8,7 @@ import { validCluster } from "../../../helpers/valid-cluster.ts";
 
 test("generated clusters, with values that are hard to quote", async () => {
   await fc.assert(
-    fc.asyncProperty(validCluster(), async (source) => {
+    fc.property(validCluster(), async (source) => {
       const { checked } = analysisOf(source);
       // A few values are rejected, such as a name that starts with `-`.
       fc.pre(checked !== undefined);

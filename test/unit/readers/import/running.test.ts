@@ -1,7 +1,7 @@
 // The running processes decide an import's settings, limits and members. What they can't confirm is reported as such.
 import { readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { storeOf } from "../../../../src/readers/hosts/files/node-files.ts";
 import { importCluster, type ImportResult } from "../../../../src/readers/import/import-cluster.ts";
@@ -262,51 +262,48 @@ test("more evidence never yields a less faithful result, or fewer warnings", asy
     path: fc.constantFrom("/opt/tools:/bin", "/bin:/srv/bin"),
     order: fc.shuffledSubarray(["script", "process", "limits", "unit", "answer"] as const, { minLength: 5 }),
   });
-  const property = fc.asyncProperty(
-    deployment,
-    async ({ name, command, openFiles, delay, unsupported, path, order }) => {
-      const lines = [
-        `LimitNOFILE=${openFiles}`,
-        `RestartSec=${delay}`,
-        `Environment=TEAM=search PATH=${path}`,
-        unsupported,
+  const property = fc.property(deployment, async ({ name, command, openFiles, delay, unsupported, path, order }) => {
+    const lines = [
+      `LimitNOFILE=${openFiles}`,
+      `RestartSec=${delay}`,
+      `Environment=TEAM=search PATH=${path}`,
+      unsupported,
+    ];
+    const evidence = {
+      script: { "/usr/local/bin/run-zk": `#!/bin/sh\nmount /srv\nexec ${zkServer}\n` },
+      process: running(zooKeeper(), name, ["TEAM=search", `PATH=${path}`, "INVOCATION_ID=1"]),
+      limits: limits(openFiles),
+      unit: {
+        [`/mesosc/units/${name}`]: `SubState=running\nRestart=no\nRestartUSec=${delay}s\nTimeoutStopUSec=1min 30s\n`,
+      },
+      answer: { "/mesosc/answers/7": "tickTime=2000\ndataDir=/srv/zk/version-2\ndataLogDir=/srv/zk/version-2\n" },
+    };
+    const settings = [
+      `open_files = ${openFiles}`,
+      `restart_delay = ${delay}s`,
+      "TEAM = search",
+      `PATH = "${path}"`,
+      '"/srv/zk"',
+    ];
+    const warnings = [unsupported.replace(/=.*/, ""), "mount"];
+    let files: Files = { ...standalone, ...unit(name, `ExecStart=${command}`, ...lines) };
+    let known: readonly string[] = [];
+    for (const added of [{}, ...order.map((kind) => evidence[kind])]) {
+      files = { ...files, ...added };
+      const { text, report } = await imported({ z1: files });
+      const found = [
+        ...settings.filter((each) => text.includes(each)),
+        ...warnings.filter((each) => report.includes(each)),
       ];
-      const evidence = {
-        script: { "/usr/local/bin/run-zk": `#!/bin/sh\nmount /srv\nexec ${zkServer}\n` },
-        process: running(zooKeeper(), name, ["TEAM=search", `PATH=${path}`, "INVOCATION_ID=1"]),
-        limits: limits(openFiles),
-        unit: {
-          [`/mesosc/units/${name}`]: `SubState=running\nRestart=no\nRestartUSec=${delay}s\nTimeoutStopUSec=1min 30s\n`,
-        },
-        answer: { "/mesosc/answers/7": "tickTime=2000\ndataDir=/srv/zk/version-2\ndataLogDir=/srv/zk/version-2\n" },
-      };
-      const settings = [
-        `open_files = ${openFiles}`,
-        `restart_delay = ${delay}s`,
-        "TEAM = search",
-        `PATH = "${path}"`,
-        '"/srv/zk"',
-      ];
-      const warnings = [unsupported.replace(/=.*/, ""), "mount"];
-      let files: Files = { ...standalone, ...unit(name, `ExecStart=${command}`, ...lines) };
-      let known: readonly string[] = [];
-      for (const added of [{}, ...order.map((kind) => evidence[kind])]) {
-        files = { ...files, ...added };
-        const { text, report } = await imported({ z1: files });
-        const found = [
-          ...settings.filter((each) => text.includes(each)),
-          ...warnings.filter((each) => report.includes(each)),
-        ];
-        expect(found, text + report).toEqual(expect.arrayContaining([...known]));
-        if (text.includes("ensemble")) {
-          expect(found, text + report).toEqual(expect.arrayContaining(settings));
-          // A script that wasn't read can do anything.
-          if (command !== zkServer && !(command in files)) expect(report).toContain(command);
-        }
-        known = found;
+      expect(found, text + report).toEqual(expect.arrayContaining([...known]));
+      if (text.includes("ensemble")) {
+        expect(found, text + report).toEqual(expect.arrayContaining(settings));
+        // A script that wasn't read can do anything.
+        if (command !== zkServer && !(command in files)) expect(report).toContain(command);
       }
-    },
-  );
+      known = found;
+    }
+  });
   await fc.assert(property, runs(80));
 });
 

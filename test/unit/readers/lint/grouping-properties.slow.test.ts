@@ -1,5 +1,5 @@
 // Generated layouts: a corrupted server list is always reported, and unrelated valid servers never cause a finding.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { runs } from "../../../helpers/fuzz.ts";
 import { basicSettings, checkFiles, composeFile, problemsIn, type Files } from "../../../helpers/daemon-files.ts";
@@ -88,42 +88,34 @@ const corruptions: Record<string, (lines: readonly string[], peer: number, own: 
 test.each(layouts)("a corrupted list is reported in %s", async (layout) => {
   const shapes = shapeWith(fc.constantFrom(3, 5));
   const kinds = fc.constantFrom(...Object.entries(corruptions));
-  const property = fc.asyncProperty(
-    shapes,
-    kinds,
-    fc.nat(),
-    fc.nat(),
-    async (shape, [kind, corrupt], first, second) => {
-      // Nothing connects a server to its ensemble if neither its list, its name nor its ID does.
-      const isUnrelated = kind === "no list" || (kind === "wrong hosts" && !shape.hasIds);
-      const hasOnlyList = layout === "data centers" ? kind === "wrong hosts" || isUnrelated : isUnrelated;
-      fc.pre(
-        !(hasOnlyList && shape.hosts !== "names" && (layout === "named directories" || layout === "data centers")),
-      );
-      // Without IDs, a local host looks like the server's own line.
-      fc.pre(kind !== "local host" || shape.hasIds);
-      const own = first % shape.size;
-      const peer = (own + 1 + (second % (shape.size - 1))) % shape.size;
-      const servers = generateServers(shape, layout).map((server, index) =>
-        index === own ? { ...server, lines: corrupt(server.lines, peer, own) } : server,
-      );
-      const { diagnostics } = await checkFiles(writeServers(servers, layout));
-      const found = diagnostics.filter(({ code }) => code === "server-list-mismatch");
-      expect(found).not.toEqual([]);
-      // The services of one Compose file, and numbered hosts with a list each, certainly belong together.
-      if (layout === "Compose" || (layout.startsWith("numbered") && !/no list|wrong hosts/.test(kind)))
-        expect(found.map(({ severity }) => severity)).not.toContain("information");
-      // The finding is a notice only if the grouping is an assumption.
-      for (const each of found.filter(({ severity }) => severity === "information"))
-        expect(JSON.stringify(each)).toContain("assumed to be part of the same cluster");
-    },
-  );
+  const property = fc.property(shapes, kinds, fc.nat(), fc.nat(), async (shape, [kind, corrupt], first, second) => {
+    // Nothing connects a server to its ensemble if neither its list, its name nor its ID does.
+    const isUnrelated = kind === "no list" || (kind === "wrong hosts" && !shape.hasIds);
+    const hasOnlyList = layout === "data centers" ? kind === "wrong hosts" || isUnrelated : isUnrelated;
+    fc.pre(!(hasOnlyList && shape.hosts !== "names" && (layout === "named directories" || layout === "data centers")));
+    // Without IDs, a local host looks like the server's own line.
+    fc.pre(kind !== "local host" || shape.hasIds);
+    const own = first % shape.size;
+    const peer = (own + 1 + (second % (shape.size - 1))) % shape.size;
+    const servers = generateServers(shape, layout).map((server, index) =>
+      index === own ? { ...server, lines: corrupt(server.lines, peer, own) } : server,
+    );
+    const { diagnostics } = await checkFiles(writeServers(servers, layout));
+    const found = diagnostics.filter(({ code }) => code === "server-list-mismatch");
+    expect(found).not.toEqual([]);
+    // The services of one Compose file, and numbered hosts with a list each, certainly belong together.
+    if (layout === "Compose" || (layout.startsWith("numbered") && !/no list|wrong hosts/.test(kind)))
+      expect(found.map(({ severity }) => severity)).not.toContain("information");
+    // The finding is a notice only if the grouping is an assumption.
+    for (const each of found.filter(({ severity }) => severity === "information"))
+      expect(JSON.stringify(each)).toContain("assumed to be part of the same cluster");
+  });
   await fc.assert(property, { ...runs(150), endOnFailure: true });
 });
 
 test.each(layouts)("unrelated valid servers have no problems in %s", async (layout) => {
   const shapes = fc.array(shapeWith(fc.constantFrom(1, 3, 5)), { minLength: 1, maxLength: 3 });
-  const property = fc.asyncProperty(shapes, fc.boolean(), async (all, isSeries) => {
+  const property = fc.property(shapes, fc.boolean(), async (all, isSeries) => {
     const servers = all.flatMap((shape, group) => generateServers(shape, layout, group, isSeries));
     expect(await problemsIn(writeServers(servers, layout))).toEqual([]);
   });

@@ -1,5 +1,5 @@
 // No output shows a password that is in or beside a mistake in a daemon's files.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { mesosc } from "../../../helpers/cli.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
@@ -118,7 +118,7 @@ test("a line keeps the words that can't be a password", async () => {
 });
 
 test("no format of `check` shows a password", async () => {
-  const property = fc.asyncProperty(planted, async (files) => {
+  const property = fc.property(planted, async (files) => {
     expect(leaksIn(await printReports(files))).toEqual([]);
   });
   await fc.assert(property, runs(80));
@@ -126,7 +126,7 @@ test("no format of `check` shows a password", async () => {
 
 test("the language server sends no password in a diagnostic or a quick fix", async () => {
   const editor = await startEditorInProcess({});
-  const property = fc.asyncProperty(planted, async (files) => {
+  const property = fc.property(planted, async (files) => {
     const [[name, text] = ["", ""]] = Object.entries(files);
     const textDocument = { uri: editor.uri(name), version: 0, languageId: "properties", text };
     await editor.notify("textDocument/didOpen", { textDocument });

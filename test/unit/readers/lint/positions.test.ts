@@ -1,5 +1,5 @@
 // Writes one wrong value in many spellings and layouts, and tests that `check` underlines the value that takes effect.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { runs } from "../../../helpers/fuzz.ts";
 import { checkFiles, mastersUrl, problemsIn, type Files } from "../../../helpers/daemon-files.ts";
@@ -278,7 +278,7 @@ test("the underlined text is the effective value, in any spelling", async () => 
     hasMark: fc.boolean(),
     comments: fc.nat(3),
   });
-  const property = fc.asyncProperty(fc.constantFrom(...Object.entries(layouts)), spellings, ([, layout], spelling) =>
+  const property = fc.property(fc.constantFrom(...Object.entries(layouts)), spellings, ([, layout], spelling) =>
     expectUnderlined(layout, spelling),
   );
   await fc.assert(property, runs(500));

@@ -1,5 +1,5 @@
 // The verdict on a file depends on its parsed values: not on its style, on how it is passed, or on its unrelated documents.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { dump } from "js-yaml";
 import { describe, expect, test } from "vitest";
 import type { DiagnosticsJson } from "../../../../src/compiler/diagnostics/formats/json.ts";
@@ -62,7 +62,7 @@ test("a manifest has one verdict in every style, as a List, and on standard inpu
     isList: fc.boolean(),
     operand: fc.constantFrom("-", "a.json", "a.yml"),
   });
-  const property = fc.asyncProperty(
+  const property = fc.property(
     server,
     unrelatedTexts,
     unrelatedTexts,
@@ -79,7 +79,7 @@ test("a manifest has one verdict in every style, as a List, and on standard inpu
 });
 
 test("a Compose file has one verdict in every style, and on standard input", async () => {
-  const property = fc.asyncProperty(images, tickTimes, fc.constantFrom(...styles), async (image, tickTime, style) => {
+  const property = fc.property(images, tickTimes, fc.constantFrom(...styles), async (image, tickTime, style) => {
     const project = { services: { a: { image, environment: { ZOO_TICK_TIME: tickTime } } } };
     expect(await judge(style(project), "-")).toEqual(await judge(dump(project)));
   });

@@ -1,5 +1,5 @@
 // Tests that the cluster which `check` imports has exactly the voters and the observers of the user's server list.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { noSettings } from "../../../../src/compiler/settings/settings.ts";
 import { completeSource } from "../../../../src/readers/import/complete-source.ts";
@@ -73,7 +73,7 @@ const layouts = {
   }),
 };
 
-test("the imported ensemble has the voters and the observers of a generated list", () => {
+test("the imported ensemble has the voters and the observers of a generated list", async () => {
   const voters = fc.array(lineWith(voterRoles), { minLength: 2, maxLength: 5 });
   const observers = fc.array(lineWith(observerRoles), { maxLength: 2 });
   const property = fc.property(
@@ -89,7 +89,7 @@ test("the imported ensemble has the voters and the observers of a generated list
       expect(importServers(files), `${Object.keys(files).join(" ")}\n${lines.join("")}`).toEqual([listed]);
     },
   );
-  fc.assert(property, runs(600));
+  await fc.assert(property, runs(600));
 });
 
 test.each(["localhost", "127.0.1.1", "[::1]:2888:3888"])(

@@ -1,5 +1,5 @@
 // The diagram shows the contents of a cluster, and is always valid SVG.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { clusterPage } from "../../../../src/surfaces/graph/cluster-page.ts";
 import { drawCluster } from "../../../../src/surfaces/graph/draw-cluster.ts";
@@ -148,8 +148,8 @@ test("the same cluster gives the same diagram", () => {
 const wellFormed =
   /^(?:<\/?[\w:]+(?: [\w:-]+="(?:[^"<&]|&(?:amp|lt|gt|quot|#39);)*")*\/?>|[^<>&]|&(?:amp|lt|gt|quot|#39);)*$/u;
 
-test("no text breaks out of its element", () => {
-  fc.assert(
+test("no text breaks out of its element", async () => {
+  await fc.assert(
     fc.property(
       hostileText((text) => text !== ""),
       (text) => {

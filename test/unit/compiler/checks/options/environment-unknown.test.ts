@@ -6,15 +6,13 @@ import { completeCluster } from "../../../../helpers/findings.ts";
 
 function found(release: string, environment: string, role = "masters on m[1..3]"): string[] {
   const text = `cluster c { versions { mesos = ${release} } }\n${role} { environment { ${environment} } }`;
-  return (
-    diagnosticsOf(completeCluster(text))
-      // Without TLS, the other TLS variables have no effect.
-      .filter(({ code }) => code.severity !== "information" && code.code !== "setting-ineffective")
-      .map((diagnostic) => {
-        const { message, label } = inWords(diagnostic);
-        return `${diagnostic.code.code}: ${message}; ${label ?? ""}`;
-      })
-  );
+  return diagnosticsOf(completeCluster(text))
+    // Without TLS, the other TLS variables have no effect.
+    .filter(({ code }) => code.severity !== "information" && code.code !== "setting-ineffective")
+    .map((diagnostic) => {
+      const { message, label } = inWords(diagnostic);
+      return `${diagnostic.code.code}: ${message}; ${label ?? ""}`;
+    });
 }
 
 test.each([

@@ -1,5 +1,5 @@
 // Globs that match names.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { compileGlob } from "../../../../../src/compiler/link/names/glob.ts";
 import { runs } from "../../../../helpers/fuzz.ts";
@@ -18,10 +18,10 @@ it.each([
   expect(compileGlob(pattern)(name)).toBe(expected);
 });
 
-it("matches the same names as the equivalent regular expression", () => {
+it("matches the same names as the equivalent regular expression", async () => {
   const text = fc.string({ unit: fc.constantFrom("a", "b", "*", "?"), maxLength: 8 });
   const name = fc.string({ unit: fc.constantFrom("a", "b"), maxLength: 8 });
-  fc.assert(
+  await fc.assert(
     fc.property(text, name, (pattern, subject) => {
       const expression = new RegExp(`^${pattern.replace(/\*+/g, ".*").replaceAll("?", ".")}$`);
       expect(compileGlob(pattern)(subject)).toBe(expression.test(subject));

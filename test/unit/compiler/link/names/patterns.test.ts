@@ -1,5 +1,5 @@
 // Expansion of name patterns, and the errors in invalid ones.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { maxNodes } from "../../../../../src/support/limits.ts";
 import { expandPattern } from "../../../../../src/compiler/link/names/patterns.ts";
@@ -59,9 +59,9 @@ describe("expandPattern", () => {
     expect(names(`n[1..${maxNodes}]`)).toHaveLength(maxNodes);
   });
 
-  it("returns names or an error with a valid span for any string", () => {
+  it("returns names or an error with a valid span for any string", async () => {
     const texts = fc.string({ unit: fc.constantFrom("a", "1", "0", "[", "]", ",", ".", " ", "*"), maxLength: 20 });
-    fc.assert(
+    await fc.assert(
       fc.property(texts, (text) => {
         const expansion = expandPattern(text);
         if ("names" in expansion) {
