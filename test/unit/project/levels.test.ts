@@ -58,15 +58,7 @@ test("a test file runs each of Python's test cases", () => {
 
 /** The variables that tests read, and that no part has in its `environment`. */
 const otherVariables = {
-  "set by every command, or by .ci/full": [
-    "CI",
-    "FUZZ",
-    "MESOSC_DAEMONS",
-
-    "NO_SKIP",
-    "SCENARIO_OUTPUT",
-    "TEST_REPORT",
-  ],
+  "set by every command, or by .ci/full": ["CI", "FUZZ", "MESOSC_DAEMONS", "NO_SKIP", "SCENARIO_OUTPUT", "TEST_REPORT"],
   "set by the system or the test run": [
     ...["GIT_CONFIG_GLOBAL", "MESOSC_TESTS", "NODE_EXTRA_CA_CERTS", "PATH", "REGISTRY_CA_CERTS", "TMPDIR"],
     "XDG_CACHE_HOME",
@@ -82,6 +74,7 @@ const otherVariables = {
       "SCENARIO",
       "SCREENSHOTS",
       "TABLE",
+      "TRACES",
       "UPDATE",
       "VERDICT_EDITS",
       "ZOOKEEPER_VERSION",

@@ -535,7 +535,7 @@ test("a version that import couldn't detect is recorded with --installed, and th
   expect((await run("plan", "c.mesos", "--installed", "mesos=7")).messages).toContain("mesos=7: unknown version");
   expect((await run("plan", "c.mesos", "--installed", "mesos=1.8.0")).results).toContain("version 1.8.0 → 1.9.0");
   expect((await run(...compile)).messages).not.toContain("warning: the installed versions");
-  expect(readFileSync(join(folder, "out/rollout.yml"), "utf8")).toContain(
+  expect(readFileSync(join(folder, "out/plan.json"), "utf8")).toContain(
     "mesos-master: install 1.9.0 during a rolling restart",
   );
 });
