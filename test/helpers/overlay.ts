@@ -13,7 +13,8 @@ mount -t overlay none -o lowerdir=/,upperdir=/mnt/upper,workdir=/mnt/work "$root
 mount -t proc none "$root/proc"
 mount --bind /dev "$root/dev"
 mkdir -p "$root/run/lock"
-# An absolute link would lead out of the overlay.
+# An absolute link leads out of the overlay, so a write through it must fail.
+for directory in /etc /opt /usr; do [ ! -d "$directory" ] || mount --rbind -o ro "$directory" "$directory"; done
 [ ! -L "$root/var/lock" ] || ln -sfn ../run/lock "$root/var/lock"
 id=7001
 for account in ${accounts.join(" ")}; do

@@ -23,7 +23,7 @@ const services = ["zookeeper", "mesos-master", "mesos-agent", "marathon", "chron
 /** $1: the files of the node; $2: the directory of its scripts; $3: the shell for sh; others: services. */
 const eachService = `
 rm -rf "$root/etc/zookeeper"
-cp -a "$1/." "$root"
+cp -a --remove-destination "$1/." "$root"
 ln -sf "$3" "$root/bin/sh"
 scripts=$2
 shift 3

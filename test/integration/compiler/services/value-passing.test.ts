@@ -215,7 +215,7 @@ function install({ mesos, marathon, chronos }: Case, tree: string, zkServer: str
 /** $1: the files of the node; $2: the shell for sh; others: the scripts. */
 const startAll = `
 rm -rf "$root/etc/zookeeper"
-cp -a "$1/." "$root"
+cp -a --remove-destination "$1/." "$root"
 ln -sf "$2" "$root/bin/sh"
 mkdir "$root/received"
 chmod 777 "$root/received"

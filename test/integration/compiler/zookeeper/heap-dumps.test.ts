@@ -10,7 +10,7 @@ import { runOverRoot } from "../../../helpers/overlay.ts";
 /** The server can't start with so little metaspace. Prints the dumps in the working directory and in /srv. */
 const script = `
 rm -rf "$root/etc/zookeeper"
-cp -a "$1/." "$root"
+cp -a --remove-destination "$1/." "$root"
 ZOOCFGDIR=/etc/zookeeper/conf unshare --net timeout 60 chroot "$root" "$2/bin/zkServer.sh" start-foreground 2>&1 |
   grep -o OutOfMemoryError | sort -u
 cd "$root" && find . srv -maxdepth 1 -name '*.hprof' -printf '%h\\n'

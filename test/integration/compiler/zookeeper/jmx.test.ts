@@ -15,7 +15,7 @@ import { lacks } from "../../../helpers/needs.ts";
 const probeScript = `
 exec 2>&1
 rm -rf "$root/etc/zookeeper"
-cp -a "$1/." "$root"
+cp -a --remove-destination "$1/." "$root"
 export JAVA_TOOL_OPTIONS="${quickJava}"
 unshare --net sleep 600 &
 server=$!

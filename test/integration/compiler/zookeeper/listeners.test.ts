@@ -17,7 +17,7 @@ const home = lacks("namespaces", "iproute2", "java", "mvn", "start-stop-daemon",
 /** Starts the service in a network namespace, waits until it serves at the address `$2`, and prints its sockets. */
 const script = `
 rm -rf "$root/etc/zookeeper"
-cp -a "$1/." "$root"
+cp -a --remove-destination "$1/." "$root"
 root=$root unshare --net bash -ec '
   ip link set lo up
   ip address add 10.0.0.1/24 dev lo
