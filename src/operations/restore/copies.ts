@@ -12,19 +12,16 @@ import {
   buildListScript,
   parseCheck,
   parseCopies,
+  formatZxid,
   unreachable,
   type FoundCopy,
   type HostCopies,
 } from "../backup/restore/find-copies.ts";
 import type { ServerHost } from "../backup/restore/server-hosts.ts";
 import { operandOf } from "../backup/restore/recommend.ts";
-import {
-  formatZxid,
-  laterWrites,
-  serverCopy,
-  buildCopyInventory,
-  type CopyInventory,
-} from "../backup/restore/copy-inventory.ts";
+import { buildCopyInventory, type CopyInventory } from "../backup/restore/copy-inventory.ts";
+import { serverCopy } from "../backup/restore/ensemble-health.ts";
+import { laterWrites } from "../backup/restore/lost-writes.ts";
 import type { Text } from "../../support/secret.ts";
 import { withTemporaryDirectory } from "../rollout/temporary-directory.ts";
 import type { SshSettings } from "../ssh/settings.ts";

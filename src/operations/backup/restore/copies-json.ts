@@ -2,7 +2,9 @@
 import { formatInstant } from "../../../support/instant.ts";
 import { operandOf } from "./recommend.ts";
 import type { RestoreJson } from "./restore-json.ts";
-import { adviceFor, formatZxid, nameSide, type CopyInventory } from "./copy-inventory.ts";
+import { adviceFor, nameSide } from "./copy-advice.ts";
+import type { CopyInventory } from "./copy-inventory.ts";
+import { formatZxid } from "./find-copies.ts";
 
 export interface CopiesJson {
   readonly cluster: string;

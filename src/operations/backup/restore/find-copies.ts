@@ -6,7 +6,7 @@ import { sha256 } from "../../../compiler/emit/digest.ts";
 import { quoteShell } from "../../../compiler/generate/quote/shell.ts";
 import { hostScript } from "../../runtime-files.ts";
 import { joinTexts, mapText, Secret, type Text } from "../../../support/secret.ts";
-import type { DataCopy } from "./recommend.ts";
+import type { DataCopy, RankedCopy } from "./recommend.ts";
 import type { ServerHost } from "./server-hosts.ts";
 
 export interface FoundCopy extends DataCopy {
@@ -23,6 +23,8 @@ export interface FoundCopy extends DataCopy {
   /** Set once ZooKeeper's code was asked to load it. */
   readonly check?: LoadCheck | undefined;
 }
+
+export type ListedCopy = RankedCopy<FoundCopy>;
 
 export interface LoadCheck {
   /** "limited" data is intact, but exceeds `jute.maxbuffer`. */
@@ -200,6 +202,10 @@ export function identifyBackup(properties: Block): string {
 const hexadecimalZxid = /^0x[\da-f]{1,16}$/;
 const decimalZxid = /^\d+$/;
 const fingerprintLine = /^fingerprint=(0x[\da-f]+):(\w+)$/gm;
+
+export function formatZxid(zxid: bigint): string {
+  return `0x${zxid.toString(16)}`;
+}
 
 export function parseZxid(text: string | undefined): bigint | undefined {
   return text !== undefined && hexadecimalZxid.test(text) ? BigInt(text) : undefined;

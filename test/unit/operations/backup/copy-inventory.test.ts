@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
 import type { HostCopies } from "../../../../src/operations/backup/restore/find-copies.ts";
 import type { ServerHost } from "../../../../src/operations/backup/restore/server-hosts.ts";
-import { adviceFor, buildCopyInventory } from "../../../../src/operations/backup/restore/copy-inventory.ts";
+import { adviceFor } from "../../../../src/operations/backup/restore/copy-advice.ts";
+import { buildCopyInventory } from "../../../../src/operations/backup/restore/copy-inventory.ts";
 
 function server(host: string, state: HostCopies["state"], zxid: bigint): HostCopies {
   const copy = { host, path: "/data/version-2", kind: "server", zxid, dataId: "a" } as const;
