@@ -34,12 +34,11 @@
 #: environment backup_id drain_seconds fresh imported probed probed_id resync undrained
 #: reads began data directories identity_file last_state load_image may_lack_flock owner probed program records rewritten service
 #: reads services state_before stopped switched_off work
-#: sets agent_id began down_since former_directories fresh outcome problem resumed retired service since state_before stopped work
+#: sets agent_id began down_since former_directories fresh outcome resumed retired service since state_before stopped work
 #: internal initial_fresh
 
 # The data moves from $current_directories to $directories. $former_directories only differs from $current_directories after an
-# interrupted run. `abort_change` reports $problem and exits. It gets `$?` after the steps that can return 98 (the service must
-# stay stopped) or 99 (its previous files are incomplete).
+# interrupted run. `abort_change` exits.
 change() {
   local problem owner=$1 work=$service.change began state_before="" agent_id initial_fresh former_directories current_directories stopped="" resumed="" since="" outcome="" last_state down_since
   local retired="" backup_script
@@ -50,27 +49,27 @@ change() {
   ! is_held_for_restore || refuse_restore "A restore of $service was interrupted on this host. Run it again to finish it."
   refuse_replaced_data
   [ ! -e "$work/former.tar" ] || resumed=yes
-  problem=$(begin 2>&1) || abort_change
+  problem=$(begin 2>&1) || abort_change "$problem"
   read_beginning
   # A member that began to rejoin with its data keeps it, even if this run says fresh=True. Since the interruption, it may have
   # acknowledged writes that only one other member has.
   [ "$initial_fresh" != kept ] || [ "${resync-}" = True ] || fresh=kept
   refuse_data_loss
-  problem=$(pull_image 2>&1) || abort_change
+  problem=$(pull_image 2>&1) || abort_change "$problem"
   # This completes or abandons an interrupted move of the data. It fails if the service has used both copies since.
-  problem=$(settle_switch 2>&1) || abort_change $?
+  problem=$(settle_switch 2>&1) || abort_change "$problem" $?
   former_directories=$(with_deployed_variables print_directories) current_directories=$(data_directories)
   down_since=$SECONDS
-  problem=$(save 2>&1 && add_boot_hook 2>&1) || abort_change $?
+  problem=$(save 2>&1 && add_boot_hook 2>&1) || abort_change "$problem" $?
   # With $drain_seconds, this shuts down an agent and its tasks.
   retire || exit 2
   retired=${drain_seconds:+yes}
-  problem=$(stop_predecessor 2>&1 && stop_for_backup 2>&1) || abort_change $?
+  problem=$(stop_predecessor 2>&1 && stop_for_backup 2>&1) || abort_change "$problem" $?
   if [ -n "${backup_id-}" ]; then
-    problem=$(back_up_stopped 2>&1) || { report_fact backup-failed && abort_change; }
+    problem=$(back_up_stopped 2>&1) || { report_fact backup-failed && abort_change "$problem"; }
     cat "$work/backup"
   fi
-  problem=$(put_in_place 2>&1) || abort_change $?
+  problem=$(put_in_place 2>&1) || abort_change "$problem" $?
   # The start guard keeps a paused service from starting with its previous files.
   rm -f "$service.paused"
   [ "${resync-}" != True ] || allow_start

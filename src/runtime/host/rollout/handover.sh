@@ -1,7 +1,8 @@
 # Stops and disables the predecessor of a service, and restores it in a rollback. Each function is idempotent.
 #
 # The predecessor is the imported daemon and its launcher, such as a unit `zk.service`, which the generated service replaces. The
-# launcher is only stopped and disabled if it runs nothing else. `inspect_predecessor` (predecessor.sh) finds both.
+# launcher is only stopped and disabled if it runs nothing else. `inspect_predecessor` (predecessor.sh) finds both, and FOUND
+# is its output.
 #
 # $data is empty for a service without data. `9>&-` keeps a process from inheriting the file lock.
 #
@@ -16,54 +17,64 @@
 #   notes       messages for the operator
 #   script      a copy of the running script, for `resume_predecessor`
 #: environment tries
-#: reads data directories is_dedicated launcher launcher_main_pid launcher_pids pid records service unrelated_pid
-#: sets advice launcher name outcome resumed work
-#: internal saved
+#: reads data directories records service
+#: sets advice outcome resumed work
 
 # How long to watch for a new process, if the daemon's parent may start one.
 respawn_seconds=10
 
-# Records how to undo the handover, and then disables the launcher. The caller declares the variables of inspect_predecessor.
 disable_predecessor() {
-  local obstacle
-  has_predecessor || return 0
-  saved=$records/$service.predecessor
-  inspect_predecessor
-  obstacle=$(describe_obstacle)
-  [ -z "$obstacle" ] || { echo "$service can't be handed over: $obstacle"; return 1; }
-  mkdir -p "$saved" && write_atomically "$saved/imported" imported_lines && save_predecessor && sync || return
-  [ -z "$is_dedicated" ] || { launcher_disable && sync; }
+  ! has_predecessor || disable_launcher "$(inspect_predecessor)"
 }
 
+# disable_launcher FOUND: first records how to undo the handover.
+disable_launcher() {
+  local found=$1 saved=$records/$service.predecessor obstacle
+  obstacle=$(describe_obstacle "$found")
+  [ -z "$obstacle" ] || { echo "$service can't be handed over: $obstacle"; return 1; }
+  mkdir -p "$saved" && write_atomically "$saved/imported" imported_lines && save_predecessor "$found" && sync || return
+  ! is_dedicated "$found" || { launcher_disable "$(launcher_type)" "$(imported name)" && sync; }
+}
+
+# save_predecessor FOUND
 save_predecessor() {
+  local found=$1 saved=$records/$service.predecessor pid
+  pid=$(field "$found" pid)
   [ -e "$saved/owners" ] || write_atomically "$saved/owners" with_imported_variables print_owners || return
   if [ -n "$pid" ] || [ ! -e "$saved/notes" ]; then
-    write_atomically "$saved/notes" print_notes || return
+    write_atomically "$saved/notes" print_notes "$found" || return
   fi
   [ -n "$pid" ] || return 0
-  if is_launched; then : >"$saved/launched"; else rm -f "$saved/launched"; fi
-  if [ -z "$(imported image)" ]; then save_process; return; fi
+  if is_launched "$found"; then : >"$saved/launched"; else rm -f "$saved/launched"; fi
+  if [ -z "$(imported image)" ]; then save_process "$pid" "$saved/process"; return; fi
   [ -e "$saved/policy" ] || write_atomically "$saved/policy" in_container '{{.HostConfig.RestartPolicy.Name}}' || return
   write_atomically "$saved/container" find_container
 }
 
-# Whether the daemon runs under a dedicated launcher. A container's processes belong to the engine, and are never among the
-# launcher's. For a container, it is therefore enough that the launcher has a main process.
-is_launched() {
-  [ -n "$is_dedicated" ] || return
-  ! is_among "$pid" "$launcher_pids" || return 0
-  [ -n "$(imported image)" ] && [ -n "$launcher_main_pid" ]
+# is_dedicated FOUND
+is_dedicated() {
+  [ -n "$(field "$1" dedicated)" ]
 }
 
+# is_launched FOUND: whether the daemon runs under a dedicated launcher. A container's processes belong to the engine, and are
+# never among the launcher's. For a container, it is therefore enough that the launcher has a main process.
+is_launched() {
+  local found=$1
+  is_dedicated "$found" || return
+  ! is_among "$(field "$found" pid)" "$(field "$found" member)" || return 0
+  [ -n "$(imported image)" ] && [ -n "$(field "$found" main_pid)" ]
+}
+
+# print_notes FOUND
 print_notes() {
-  local title
-  title=$(imported title)
-  if [ -n "$is_dedicated" ]; then
+  local found=$1 title pid
+  title=$(imported title) pid=$(field "$found" pid)
+  if is_dedicated "$found"; then
     echo "Disabled $title."
   # A shared service is one like cron, which starts processes on behalf of others.
-  elif [ -n "$unrelated_pid" ] || is_shared_service; then
+  elif [ -n "$(field "$found" unrelated)" ] || is_shared_service; then
     echo "Warning: $title also runs other programs, so it stays enabled. Remove $service from it."
-  elif [ -n "$launcher" ]; then
+  elif [ -n "$(launcher_type)" ]; then
     echo "Warning: $title wasn't found, so it wasn't disabled. Make sure that it doesn't start at boot."
   elif [ -z "$pid" ] && [ -n "$(imported image)" ]; then
     echo "Warning: $title wasn't running, so its restart policy wasn't changed. Make sure that it doesn't start at boot."
@@ -71,13 +82,14 @@ print_notes() {
   [ -z "$pid" ] || echo "Stopped the imported daemon, $(describe_process "$pid")."
 }
 
+# save_process PID DIRECTORY
 save_process() {
-  local file part=$saved/process.part
+  local pid=$1 directory=$2 part=$2.part file
   rm -rf "$part" && mkdir "$part" || return
   for file in cmdline environ limits status; do cat "/proc/$pid/$file" >"$part/$file" || return; done
   executable_of "$pid" >"$part/executable" && readlink "/proc/$pid/cwd" >"$part/directory" || return
   readlink "/proc/$pid/fd/1" >"$part/output"
-  rm -rf "$saved/process" && mv -T "$part" "$saved/process"
+  rm -rf "$directory" && mv -T "$part" "$directory"
 }
 
 # Prints the arguments of chown that restore the owner of each data directory: an option, the owner and the path.
@@ -104,6 +116,7 @@ edit() {
 }
 
 keep_original() {
+  local saved=$records/$service.predecessor
   ! grep -qsxF -e "$1" "$saved/changed" || return 0
   if exists "${1#/}"; then
     mkdir -p "$saved/originals${1%/*}" && cp -a "$1" "$saved/originals$1" || return
@@ -112,16 +125,18 @@ keep_original() {
 }
 
 stop_predecessor() {
-  local saved pid name launcher launcher_main_pid launcher_pids unrelated_pid is_dedicated parent started
+  local found pid parent started
   has_predecessor || return 0
-  disable_predecessor || return
+  found=$(inspect_predecessor)
+  disable_launcher "$found" || return
+  pid=$(field "$found" pid)
   parent=$(parent_of "$pid") started=$(start_time_of "$pid")
   if [ -n "$pid" ] && [ -n "$(imported image)" ]; then control_container update --restart=no; fi
-  [ -z "$is_dedicated" ] || launcher_stop
+  ! is_dedicated "$found" || launcher_stop "$(launcher_type)" "$(imported name)" "$(field "$found" member)"
   [ -n "$pid" ] || return 0
-  if [ -n "$(imported image)" ]; then control_container stop; else end_process; fi
-  ! is_same_process || { echo "The imported daemon, $(describe_process "$pid"), doesn't stop."; return 1; }
-  if [ "$parent" = 1 ] || is_launched || [ -n "$(imported image)" ]; then
+  if [ -n "$(imported image)" ]; then control_container stop; else end_process "$pid" "$started"; fi
+  ! is_same_process "$pid" "$started" || { echo "The imported daemon, $(describe_process "$pid"), doesn't stop."; return 1; }
+  if [ "$parent" = 1 ] || is_launched "$found" || [ -n "$(imported image)" ]; then
     stays_down 0
   else
     stays_down $respawn_seconds
@@ -130,24 +145,24 @@ stop_predecessor() {
 
 control_container() {
   local engine id
-  read -r engine id <"$saved/container" && timeout 120 "$engine" "$@" "$id" >/dev/null 2>&1 9>&-
+  read -r engine id <"$records/$service.predecessor/container" && timeout 120 "$engine" "$@" "$id" >/dev/null 2>&1 9>&-
 }
 
-# Only the daemon itself gets the signals, so an agent's tasks and the rest of a session keep running.
+# end_process PID START_TIME. Only the daemon itself gets the signals, so an agent's tasks and the rest of a session keep running.
 end_process() {
-  local signal _
+  local pid=$1 started=$2 signal _
   for signal in TERM KILL; do
-    ! is_same_process || kill "-$signal" "$pid"
+    ! is_same_process "$pid" "$started" || kill "-$signal" "$pid"
     for _ in {1..600}; do
-      is_same_process || return 0
+      is_same_process "$pid" "$started" || return 0
       sleep 0.1
     done
   done
 }
 
-# A PID can be reused, so this compares the start time too. A JVM closes its ports only when its last thread has exited.
+# is_same_process PID START_TIME, because a PID can be reused. A JVM closes its ports only when its last thread has exited.
 is_same_process() {
-  [ -n "$(process_table "/proc/$pid/task/"*/stat)" ] && [ "$(start_time_of "$pid")" = "$started" ]
+  [ -n "$(process_table "/proc/$1/task/"*/stat)" ] && [ "$(start_time_of "$1")" = "$2" ]
 }
 
 stays_down() {
@@ -206,6 +221,7 @@ enable_predecessor() {
 }
 
 restore_original() {
+  local saved=$records/$service.predecessor
   if exists "${saved#/}/originals$1"; then
     cp -aT --remove-destination "$saved/originals$1" "$1"
     return
@@ -222,13 +238,12 @@ had_predecessor() {
 
 # Starts the daemon as it ran before, and waits until it has its port.
 start_predecessor() {
-  local saved=$records/$service.predecessor name launcher child="" deadline=$((SECONDS + ${tries:-300}))
-  name=$(imported name) launcher=$(launcher_type)
+  local saved=$records/$service.predecessor child="" deadline=$((SECONDS + ${tries:-300}))
   if twin >/dev/null || predecessor_pid >/dev/null; then :
   # A transient unit no longer exists after its stop.
-  elif [ -e "$saved/launched" ] && launcher_start; then :
+  elif [ -e "$saved/launched" ] && launcher_start "$(launcher_type)" "$(imported name)"; then :
   elif [ -e "$saved/container" ]; then control_container start
-  else start_process & child=$!
+  else start_process "$saved/process" & child=$!
   fi
   until predecessor_pid >/dev/null; do
     [ -z "$child" ] || kill -0 "$child" 2>/dev/null || { outcome="It exited. Its output may be in /var/log/$service.log."; return 1; }
@@ -243,9 +258,10 @@ create_private_log() (
   true >>"/var/log/$service.log" && chmod o= "/var/log/$service.log"
 )
 
-# Replaces the current shell with the daemon, outside the SSH session. Its environment may have secrets, so no command line has it.
+# Replaces the current shell with the daemon that `save_process` has saved in $1, outside the SSH session. Its environment may have
+# secrets, so no command line has it.
 start_process() {
-  local from=$saved/process user_id group_id groups mask
+  local from=$1 user_id group_id groups mask
   local -a scope=() as_user
   create_private_log
   exec >>"/var/log/$service.log" 2>&1 </dev/null 3<"$from/environ" 4<"$from/cmdline" 9>&-

@@ -1,11 +1,9 @@
 # Controls what launches an imported daemon: a service of the init system, a supervisor, or a container engine.
 #
-# $launcher is the result of `launcher_type`, and $name the service or program. To disable it, only files are changed, so that
-# `keep_original` (handover.sh) can undo that for every launcher.
-#
-# $pid is the daemon's process, and $is_dedicated means that the launcher runs nothing else. `edit FILE FILTER` rewrites a file
-# through a command, and keeps the original. `9>&-` keeps a process from inheriting the file lock.
-#: reads is_dedicated launcher launcher_main_pid launcher_pids name pid records service
+# TYPE is the result of `launcher_type`, and NAME the service or program. To disable a launcher, only files are changed, so that
+# `keep_original` (handover.sh) can undo that for every type. `edit FILE FILTER` rewrites a file through a command, and keeps the
+# original. `9>&-` keeps a process from inheriting the file lock.
+#: reads records service
 #: sets service
 
 # Prints nothing for a process or a container without a launcher.
@@ -26,13 +24,14 @@ init_system_of() {
   fi
 }
 
-# Upstart needs no case, because `init_system_of` only prints it for a job that exists.
+# launcher_exists TYPE NAME. Upstart needs no case, because `init_system_of` only prints it for a job that exists.
 launcher_exists() {
-  case $launcher in
+  local type=$1 name=$2
+  case $type in
     systemd) [ "$(unit_property "$name" LoadState)" != not-found ] ;;
     sysv) [ -e "/etc/init.d/$name" ] ;;
     runit) [ -d "$(runit_directory)" ] ;;
-    supervisor) [ -n "$(supervisor_status)" ] ;;
+    supervisor) [ -n "$(supervisor_status "$name")" ] ;;
   esac
 }
 
@@ -48,59 +47,67 @@ is_shared_name() {
 # A service that starts a Compose project may start other containers too.
 is_shared_service() {
   [ "$(imported kind)" = service ] || return
-  is_shared_name "$name" || { [ -n "$(imported image)" ] && in_container '{{.Config.Labels}}' | grep -qF compose.project; }
+  is_shared_name "$(imported name)" || { [ -n "$(imported image)" ] && in_container '{{.Config.Labels}}' | grep -qF compose.project; }
 }
 
-find_launcher_main_pid() {
-  case $launcher in
+# launcher_main_pid TYPE NAME
+launcher_main_pid() {
+  local type=$1 name=$2
+  case $type in
     systemd) unit_property "$name" MainPID ;;
     upstart | sysv) service=$name process | sed -n 's/^running //p' ;;
     runit) cat "$(runit_directory)/supervise/pid" 2>/dev/null || svstat "$(runit_directory)" | sed -n 's/.*(pid \([0-9]*\)).*/\1/p' ;;
-    supervisor) supervisor_status | sed -n 's/.* pid \([0-9]*\),.*/\1/p' ;;
+    supervisor) supervisor_status "$name" | sed -n 's/.* pid \([0-9]*\),.*/\1/p' ;;
   esac | grep -x '[1-9][0-9]*'
 }
 
-# Without systemd, the other processes of an init script can only be recognized by their session.
-list_launcher_pids() {
-  local session
-  if [ "$launcher" = systemd ]; then
+# launcher_pids TYPE NAME MAIN_PID DAEMON_PID: prints all processes of the launcher. Either PID may be empty.
+launcher_pids() {
+  local type=$1 name=$2 main_pid=$3 daemon_pid=$4 session
+  if [ "$type" = systemd ]; then
     # Below user@UID.service, a user can have a unit of the same name.
     grep -sHF -e "/$name.service" /proc/[0-9]*/cgroup | grep -v /user@ | cut -d / -f 3 | sort -u
-  # The script reports that it is running, but names no PID whose descendants could be listed.
-  elif [ "$launcher" = sysv ] && [ -z "$launcher_main_pid" ] && [ -n "$pid" ] && [[ $(service=$name process) == running* ]]; then
-    session=$(session_of "$pid")
+  # If an init script is running, but names no PID, its other processes can only be recognized by the daemon's session.
+  elif [ "$type" = sysv ] && [ -z "$main_pid" ] && [ -n "$daemon_pid" ] && [[ $(service=$name process) == running* ]]; then
+    session=$(session_of "$daemon_pid")
     process_table /proc/[0-9]*/stat | awk -v session="$session" '$5 == session { print $1 }'
   else
-    family_of "$launcher_main_pid"
+    family_of "$main_pid"
   fi
 }
 
+# launcher_disable TYPE NAME
 launcher_disable() {
-  case $launcher in
-    systemd) disable_unit && disable_boot_links ;;
-    sysv) disable_boot_links ;;
+  local type=$1 name=$2
+  case $type in
+    systemd) disable_unit "$name" && disable_boot_links "$name" ;;
+    sysv) disable_boot_links "$name" ;;
     upstart) edit "/etc/init/$name.override" without_autostart_in_job ;;
     runit) disable_runit ;;
-    supervisor) edit "$(imported definition)" without_autostart_in_program ;;
+    supervisor) edit "$(imported definition)" without_autostart_in_program "$name" ;;
   esac
 }
 
+# launcher_stop TYPE NAME PIDS
 launcher_stop() {
-  case $launcher in
+  local type=$1 name=$2 pids=$3
+  case $type in
     # Units that require it, such as Kafka's, keep running.
     systemd) systemctl stop --ignore-dependencies "$name.service" ;;
     # Without processes, the launcher isn't running. If the daemon runs anyway, the caller ends it.
-    upstart | sysv) [ -z "$launcher_pids" ] || service=$name stop_now ;;
+    upstart | sysv) [ -z "$pids" ] || service=$name stop_now ;;
     runit) control_runit d ;;
-    supervisor) supervisor_control stop "$(supervisor_status | cut -d ' ' -f 1)" ;;
+    supervisor) supervisor_control stop "$(supervisor_status "$name" | cut -d ' ' -f 1)" ;;
   esac >/dev/null 2>&1
 }
 
+# launcher_start TYPE NAME
 launcher_start() {
-  case $launcher in
+  local type=$1 name=$2
+  case $type in
     systemd | upstart | sysv) service=$name start_now ;;
     runit) control_runit u ;;
-    supervisor) supervisor_control start "$(supervisor_status | cut -d ' ' -f 1)" ;;
+    supervisor) supervisor_control start "$(supervisor_status "$name" | cut -d ' ' -f 1)" ;;
   esac >/dev/null 2>&1
 }
 
@@ -120,14 +127,14 @@ unit_that_depends_on() {
   echo "$unit"
 }
 
-# Prints the units that stop together with the launcher, because they have BindsTo= for it. Fails if there are none.
+# Prints the units that stop together with the unit $1, because they have BindsTo= for it. Fails if there are none.
 bound_units() {
-  [ "$launcher" = systemd ] && unit_property "$name" BoundBy | grep .
+  unit_property "$1" BoundBy | grep .
 }
 
 # A unit that is only disabled still starts if another one requires it, and a masked one would make that other unit fail.
 disable_unit() {
-  local drop_in=/etc/systemd/system/$name.service.d/zz-mesosc-handover.conf
+  local name=$1 drop_in=/etc/systemd/system/$1.service.d/zz-mesosc-handover.conf
   edit "$drop_in" print_drop_in "$drop_in" && systemctl daemon-reload || return
   if [ -n "$(imported has_tasks)" ] && [ "$(unit_property "$name" KillMode)" != process ]; then
     echo "Stopping $name would kill the tasks."
@@ -145,7 +152,7 @@ print_drop_in() {
 
 # `systemctl disable` would also remove a linked unit file, which the rollback needs.
 disable_boot_links() {
-  local link kill_link
+  local name=$1 link kill_link
   for link in /etc/systemd/system/*.{wants,requires}/"$name.service"; do
     [ -L "$link" ] || continue
     keep_original "$link" && rm "$link" || return
@@ -170,7 +177,7 @@ without_autostart_in_job() {
 }
 
 without_autostart_in_program() {
-  awk -v section="[program:$name]" '
+  awk -v section="[program:$1]" '
     /^[ \t]*\[/ { is_own = index($0, section) > 0 }
     !(is_own && /^autostart[ \t]*[=:]/) { print }
     is_own && index($0, section) { print "autostart=false" }'
@@ -185,9 +192,9 @@ control_runit() {
   [ -p "$(runit_directory)/supervise/control" ] && printf %s "$1" | timeout 5 tee "$(runit_directory)/supervise/control"
 }
 
-# The program's line in the status of supervisord. A program in a group is listed as GROUP:NAME.
+# The line of the program $1 in the status of supervisord. A program in a group is listed as GROUP:NAME.
 supervisor_status() {
-  supervisor_control status 2>/dev/null | awk -v name="$name" '{ split($1, parts, ":") } $1 == name || parts[2] == name { print; exit }'
+  supervisor_control status 2>/dev/null | awk -v name="$1" '{ split($1, parts, ":") } $1 == name || parts[2] == name { print; exit }'
 }
 
 # Uses the installation and the configuration of the running supervisord. Any user can start a process with that name, so
@@ -253,17 +260,17 @@ in_container() {
   [ -n "$id" ] && "$engine" inspect --format "$1" "$id" 2>/dev/null
 }
 
-# $1 is the usual advice. With --rm, the engine also deletes the container's anonymous volumes, whose names are random IDs.
+# describe_container_obstacle ADVICE IS_DEDICATED. With --rm, the engine also deletes the anonymous volumes, which have random names.
 describe_container_obstacle() {
-  local setting
+  local advice=$1 is_dedicated=$2 setting
   if [ -n "$(imported has_tasks)" ]; then
-    echo "stopping its container could kill the agent's tasks. $1"
+    echo "stopping its container could kill the agent's tasks. $advice"
   elif [ "$(in_container '{{.HostConfig.AutoRemove}}')" != true ]; then
     return 0
   elif setting=$(imported setting | grep -E -m 1 '/[0-9a-f]{64}/_data(/|$)'); then
     echo "stopping its container (--rm) would delete ${setting#*=}. Move that data out of the anonymous volume, and import the host again."
   # A dedicated launcher would create the container again in a rollback.
   elif [ -z "$is_dedicated" ]; then
-    echo "its container is removed when it stops (--rm), so it couldn't be rolled back. $1"
+    echo "its container is removed when it stops (--rm), so it couldn't be rolled back. $advice"
   fi
 }

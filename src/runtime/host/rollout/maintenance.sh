@@ -4,7 +4,7 @@
 # /var/lib/mesosc has:
 #
 #   SERVICE.stopped   `TIME USER REASON` while the service is out of service, and the line `diverged PART` if its data may be wrong
-#   maintenance       `KEY ID TIME PHASE BOOT` for each recent restart; see mesosc_rollout/run/restart_progress.py
+#   maintenance       `KEY ID TIME PHASE BOOT` for each recent restart; see mesosc_rollout/maintenance/restart.py
 #   maintenance.log   the output of the operator's last command
 #   maintenance.pid   its process, while it runs
 #

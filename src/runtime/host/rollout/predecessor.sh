@@ -15,7 +15,7 @@
 # With the line `zookeeper name zk`, `imported name` prints `zk`.
 #: environment imported
 #: reads directories port records service user
-#: sets directories is_dedicated launcher launcher_main_pid launcher_pids name pid port service unrelated_pid user
+#: sets directories port service user
 
 # Whether the service runs as it was imported. An interrupted handover has stored the lines, so it needs no state file.
 is_imported() {
@@ -29,10 +29,15 @@ imported_lines() {
 }
 
 imported() {
+  field "$(imported_lines)" "$service $1"
+}
+
+# field LINES NAME: prints the value of each line `NAME VALUE`.
+field() {
   local line
   while IFS= read -r line; do
-    [[ $line != "$service $1 "* ]] || printf '%s\n' "${line#"$service $1 "}"
-  done <<<"$(imported_lines)"
+    [[ $line != "$2 "* ]] || printf '%s\n' "${line#"$2 "}"
+  done <<<"$1"
 }
 
 # Runs a command with the user, port and directories of the imported daemon, where the import has recorded them.
@@ -134,23 +139,36 @@ names_data() {
   return 1
 }
 
-# Sets $pid to the daemon's process, or to nothing if it is down, and describes its launcher, such as a unit. A launcher that runs
-# nothing but the daemon may be stopped and disabled ($is_dedicated).
+# Prints the predecessor's processes, for `field`. Other functions take this output as FOUND.
+#
+#   pid 412         the daemon, unless it is down. Several processes may match the import
+#   main_pid 400    the main process of its launcher, such as a unit
+#   member 400      each process of the launcher
+#   unrelated 431   the first of those that has nothing to do with the daemon
+#   dedicated yes   the launcher runs nothing but the daemon, so it may be stopped and disabled
 inspect_predecessor() {
-  pid=$(predecessor_pid) name=$(imported name) launcher=$(launcher_type) launcher_main_pid="" launcher_pids="" unrelated_pid="" is_dedicated=""
-  [ -n "$launcher" ] && launcher_exists || return 0
-  launcher_main_pid=$(find_launcher_main_pid) launcher_pids=$(list_launcher_pids) unrelated_pid=$(find_unrelated_pid)
-  [ -n "$unrelated_pid" ] || is_shared_service || is_dedicated=yes
+  local pids type name main_pid members unrelated each
+  pids=$(predecessor_pid) type=$(launcher_type) name=$(imported name)
+  for each in $pids; do echo "pid $each"; done
+  [ -n "$type" ] && launcher_exists "$type" "$name" || return 0
+  main_pid=$(launcher_main_pid "$type" "$name")
+  members=$(launcher_pids "$type" "$name" "$main_pid" "$pids")
+  unrelated=$(find_unrelated_pid "$pids" "$members")
+  echo "main_pid $main_pid"
+  for each in $members; do echo "member $each"; done
+  echo "unrelated $unrelated"
+  [ -n "$unrelated" ] || is_shared_service || echo "dedicated yes"
 }
 
-# Prints the launcher's first process that is neither the daemon, one of its tasks, nor a shell or logger around it.
+# find_unrelated_pid DAEMON_PIDS MEMBERS: prints the first member that is neither the daemon, one of its tasks, nor a shell or
+# logger around it.
 find_unrelated_pid() {
-  local member own tasks=""
+  local daemon_pids=$1 members=$2 member own tasks=""
   if [ -n "$(imported has_tasks)" ]; then
     tasks=$(grep -lszE '^MESOS_(SANDBOX|EXECUTOR_ID|CONTAINERIZER_\w+)=' /proc/[0-9]*/environ | tr -cd '0-9\n')
   fi
-  own=$(family_of "$pid"$'\n'"$tasks")
-  for member in $launcher_pids; do
+  own=$(family_of "$daemon_pids"$'\n'"$tasks")
+  for member in $members; do
     if ! is_among "$member" "$own" && ! is_wrapper "$member"; then echo "$member" && return; fi
   done
 }
@@ -168,38 +186,39 @@ is_wrapper() {
   esac
 }
 
-# Prints why the handover isn't safe, and what to do. Call inspect_predecessor first.
+# describe_obstacle FOUND: prints why the handover isn't safe, and what to do.
 describe_obstacle() {
-  local title other
+  local found=$1 pid unrelated is_dedicated type name title other
   local advice="To continue, stop only the daemon, make sure that nothing starts it again, and [[again]] with [[limit]] for this host."
-  title=$(imported title)
+  pid=$(field "$found" pid) unrelated=$(field "$found" unrelated) is_dedicated=$(field "$found" dedicated)
+  type=$(launcher_type) name=$(imported name) title=$(imported title)
   if [[ $pid == *$'\n'* ]]; then
     echo "several processes match the import (PIDs ${pid//$'\n'/, }). $advice"
   elif [ -z "$pid" ]; then
-    describe_absence
-  elif [ "$launcher" = supervisor ] && ! launcher_exists; then
+    describe_absence "$unrelated"
+  elif [ "$type" = supervisor ] && ! launcher_exists "$type" "$name"; then
     echo "supervisorctl doesn't list $name. $advice"
   elif [ -n "$(imported image)" ]; then
-    describe_container_obstacle "$advice"
+    describe_container_obstacle "$advice" "$is_dedicated"
   # A shared launcher is never stopped. That is only acceptable if the daemon has detached from it, and can be ended by itself.
-  elif [ -z "$is_dedicated" ] && descends_from "$pid" "$launcher_main_pid"; then
-    echo "$title also runs ${unrelated_pid:+$(describe_process "$unrelated_pid") and perhaps }other programs, so it can't be stopped. $advice"
-  elif ! is_among "$pid" "$launcher_pids" && other=$(unit_that_depends_on "$pid"); then
+  elif [ -z "$is_dedicated" ] && descends_from "$pid" "$(field "$found" main_pid)"; then
+    echo "$title also runs ${unrelated:+$(describe_process "$unrelated") and perhaps }other programs, so it can't be stopped. $advice"
+  elif ! is_among "$pid" "$(field "$found" member)" && other=$(unit_that_depends_on "$pid"); then
     echo "$(describe_process "$pid") now belongs to the service $other, which the plan doesn't cover. Import the host again."
-  elif [ -n "$is_dedicated" ] && other=$(bound_units); then
+  elif [ -n "$is_dedicated" ] && [ "$type" = systemd ] && other=$(bound_units "$name"); then
     echo "stopping $title would also stop $other (BindsTo=). $advice"
   fi
 }
 
-# A predecessor that is down doesn't block the handover, unless something else is in its place.
+# describe_absence UNRELATED_PID. A predecessor that is down doesn't block the handover, unless something else is in its place.
 describe_absence() {
-  local other advice="If it has replaced that daemon, import the host again. Otherwise, stop it, and [[again]]."
+  local unrelated=$1 other advice="If it has replaced that daemon, import the host again. Otherwise, stop it, and [[again]]."
   for other in $(daemons); do
     if holds_port "$other"; then
       echo "$(describe_process "$other") has the port, but is not the imported daemon: $(mismatch "$other"). $advice"
       return
     # The launcher runs a daemon without the port. It wasn't recognized as the predecessor, so it counts as unrelated.
-    elif [ "$other" = "$unrelated_pid" ]; then
+    elif [ "$other" = "$unrelated" ]; then
       echo "$(imported title) is running, but doesn't have the port. If it is starting, [[again]]."
       return
     fi
@@ -210,20 +229,20 @@ describe_absence() {
 }
 
 predecessor_obstacle() {
-  local pid name launcher launcher_main_pid launcher_pids unrelated_pid is_dedicated
+  local found
   has_predecessor || return 0
-  inspect_predecessor
-  describe_name_clash || describe_obstacle
+  found=$(inspect_predecessor)
+  describe_name_clash "$(field "$found" pid)" "$(field "$found" main_pid)" || describe_obstacle "$found"
 }
 
-# The rollout would replace a running service of the same name, which may belong to another ensemble. Only `gather` checks
-# this, because a package that mesosc_install adds may start its service.
+# describe_name_clash DAEMON_PID LAUNCHER_PID: the rollout would replace a running service of the same name, which may belong to
+# another ensemble. Only `gather` checks this, because a package that mesosc_install adds may start its service.
 describe_name_clash() {
-  local main
+  local pid=$1 launcher_pid=$2 main
   # After an interrupted change, the running service may be the generated one.
   [ -n "$pid" ] && [ ! -e "$records/$service.change" ] || return
   main=$(process | sed -n 's/^running //p')
-  [ -n "$main" ] && [ "$main" != "$launcher_main_pid" ] && ! descends_from "$pid" "$main" || return
+  [ -n "$main" ] && [ "$main" != "$launcher_pid" ] && ! descends_from "$pid" "$main" || return
   echo "a service with that name already runs $(describe_process "$main"), which is not the imported daemon." \
     "If you need that service, import it too. Otherwise, stop it, and [[again]]."
 }

@@ -12,9 +12,9 @@
 # The last transaction of the fence replaces /zookeeper/config. A standalone server, and a leader without reconfigEnabled, would keep
 # the backup's servers there, and clients such as Curator would move to those (see ZKDatabase.initConfigInZKDatabase).
 #
-# $epoch is the restore's new epoch, and $record is the server's planned configuration as JSON.
-#: reads data epoch highest record
-#: sets found highest record
+# EPOCH is the restore's new epoch, and $record is the server's planned configuration as JSON.
+#: reads data record
+#: sets record
 
 # Whether the service's data has epochs. $data has the patterns of its files, such as `version-2 snapshot.* *Epoch*`.
 has_epochs() {
@@ -25,63 +25,71 @@ has_epochs() {
 # $1 has dataDir and dataLogDir, one on each line. With a currentEpoch of 3 and the file log.500000001, the result is 5.
 # `each_data_dir` visits the version-2 directory of each. It takes a source and a target, which are the same here.
 highest_epoch() {
-  local highest=0
-  if each_data_dir raise_to_epoch_of_dir "$1" "$1"; then echo "$highest"; else echo unknown; fi
+  local epochs each highest=0
+  epochs=$(each_data_dir epochs_in "$1" "$1") || { echo unknown; return; }
+  for each in $epochs; do [ "$each" -le "$highest" ] || highest=$each; done
+  echo "$highest"
 }
 
-# A standalone server has no epoch files, but the names of its snapshots and logs are zxids.
-raise_to_epoch_of_dir() {
-  local file found
-  for file in "$1"/{accepted,current}Epoch "$1"/{snapshot,log}.*; do
+# is_before_epoch EPOCH DIRECTORY
+is_before_epoch() {
+  local epochs each
+  epochs=$(epochs_in "$2") || return
+  for each in $epochs; do [ "$each" -lt "$1" ] || return; done
+}
+
+# Prints the epochs that the directory $1 shows. Fails if an epoch file is unreadable. A standalone server has no such files,
+# but the names of its snapshots and logs are zxids.
+epochs_in() {
+  local file text
+  for file in "$1"/{accepted,current}Epoch; do
     [ -e "$file" ] || continue
-    case $file in
-      *Epoch) found=$(<"$file") && [[ $found =~ ^[0-9]{1,10}$ ]] && found=$((10#$found)) || return ;;
-      *) zxid_in_name "$file" && found=$((found >> 32)) || found=0 ;;
-    esac
-    [ "$found" -le "$highest" ] || highest=$found
+    text=$(<"$file") && [[ $text =~ ^[0-9]{1,10}$ ]] && echo $((10#$text)) || return
   done
+  echo $(($(last_zxid "$1"/{snapshot,log}.*) >> 32))
 }
 
-# Sets `found`. A compressed snapshot has a further suffix.
-zxid_in_name() {
-  [[ ${1##*/} =~ ^(snapshot|log)\.([0-9a-f]{1,16})(\.[a-z]+)?$ ]] && found=$((16#${BASH_REMATCH[2]}))
+# Prints the highest zxid in the names of the given files, or 0. A compressed snapshot has a further suffix.
+last_zxid() {
+  local file last=0
+  for file; do
+    [[ ${file##*/} =~ ^(snapshot|log)\.([0-9a-f]{1,16})(\.[a-z]+)?$ ]] || continue
+    [ $((16#${BASH_REMATCH[2]})) -le "$last" ] || last=$((16#${BASH_REMATCH[2]}))
+  done
+  echo "$last"
 }
 
-# Writes the epoch files into the directory $1, and the fence into the directory $2.
+# begin_epoch EPOCH SNAPSHOTS LOGS: writes the epoch files into the first directory, and the fence into the second.
 begin_epoch() {
-  local file found last=0 fence
+  local epoch=$1 snapshots=$2 logs=$3 fence
   # A server skips a log without a complete header only if it is the last one.
-  find "$2" -name 'log.*' -size -16c -delete || return
-  for file in "$1"/snapshot.* "$2"/log.*; do
-    if zxid_in_name "$file" && [ "$found" -gt "$last" ]; then last=$found; fi
-  done
+  find "$logs" -name 'log.*' -size -16c -delete || return
   # A leader finds the follower's position by file name. With this name, any later position leads to the fence, not to older logs.
-  printf -v fence '%s/log.%x' "$2" $((last + 1))
-  write_fence "$fence" || return
-  printf %s "$epoch" >"$1/acceptedEpoch" && printf %s "$epoch" >"$1/currentEpoch"
+  printf -v fence '%s/log.%x' "$logs" $(($(last_zxid "$snapshots"/snapshot.* "$logs"/log.*) + 1))
+  write_fence "$epoch" "$fence" || return
+  printf %s "$epoch" >"$snapshots/acceptedEpoch" && printf %s "$epoch" >"$snapshots/currentEpoch"
 }
 
-# The cluster file may have changed since the backup was unpacked into the directory $1. The fence is its last log.
+# renew_fence EPOCH LOGS: the cluster file may have changed since the backup was unpacked. The fence is its last log.
 renew_fence() {
-  local file found last=0 fence=""
-  for file in "$1"/log.*; do
-    if zxid_in_name "$file" && [ "$found" -gt "$last" ]; then last=$found fence=$file; fi
-  done
-  write_fence "$fence" && flush "$fence"
+  local epoch=$1 logs=$2 fence
+  printf -v fence '%s/log.%x' "$logs" "$(last_zxid "$logs"/log.*)"
+  [ -e "$fence" ] && write_fence "$epoch" "$fence" && flush "$fence"
 }
 
+# write_fence EPOCH FILE
 write_fence() {
   # The file is padded, because a leader sends its snapshot instead of logs that are large in comparison. That also covers a
   # follower with an unrelated history, whose position is in the older logs. The size is what ZooKeeper preallocates itself.
-  print_fence >"$1" && truncate -s '>64M' "$1"
+  print_fence "$1" >"$2" && truncate -s '>64M' "$2"
 }
 
-# A leader also keeps its last `commitLogCount` transactions in memory, so the fence has to displace all of them.
+# print_fence EPOCH. A leader also keeps its last `commitLogCount` transactions in memory, so the fence has to displace all of them.
 # ZooKeeper keeps one more than the setting says, so the fence has `count + 1` empty transactions, and then the `setData`.
 print_fence() {
   local count=500 setting='"commitLogCount":"([0-9]+)"' transactions
   if [[ ${record-} =~ $setting ]] && [ "${BASH_REMATCH[1]}" -gt $count ]; then count=${BASH_REMATCH[1]}; fi
-  transactions=$(print_members | od -An -v -tu1 | encode_transactions $((count + 2))) || return
+  transactions=$(print_members | od -An -v -tu1 | encode_transactions $((count + 2)) "$1") || return
   # The magic number, the format's version, and the database ID.
   printf 'ZKLG\0\0\0\2\0\0\0\0\0\0\0\0%b' "$transactions"
 }
@@ -108,12 +116,13 @@ print_server_fields() {
   for key in host ports others client; do printf '%s;' "$(recorded_value $key)"; done
 }
 
-# Prints $1 transactions as escapes for `printf %b`. Each has its Adler-32 checksum, its length, a header, a body and an end mark.
+# encode_transactions COUNT EPOCH: prints escapes for `printf %b`. Each transaction has its Adler-32 checksum, its length, a header,
+# a body and an end mark.
 # The header has the session and the request (12 zeros), the zxid, the time (8 zeros) and the type. All but the last have the type
 # `error` (-1) and the code `ok` (0). The last is a `setData` (5) of /zookeeper/config, with the bytes on standard input.
 # Its body is the path, the data, and the znode's new version, which is -1.
 encode_transactions() {
-  awk -v count="$1" -v epoch="$epoch" '
+  awk -v count="$1" -v epoch="$2" '
     function escaped(value, size) { return size ? escaped(int(value / 256), size - 1) sprintf("\\x%02x", value % 256) : "" }
     function put(value, size) {
       if (size > 1) put(int(value / 256), size - 1)

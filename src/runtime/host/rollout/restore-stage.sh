@@ -10,8 +10,7 @@
 # Each copy gets the file $restored_mark with the epoch, which shows that it is complete. `end_restore_command` and `advance_to`
 # print `report SERVICE restore BACKUP EPOCH PHASE` and exit with 0. `refuse_restore` exits with 2.
 #: environment log_bytes snapshot_bytes
-#: reads backup epoch highest load_user logs phase reason records restored_mark restoring service snapshots staged
-#: sets highest
+#: reads backup epoch load_user logs phase reason records restored_mark restoring service snapshots staged
 
 # restore_stage BACKUP EPOCH [FILE]: without FILE, the archive is on standard input.
 restore_stage() {
@@ -103,12 +102,11 @@ unpack_backup() {
 
 # Moves the copy into the new epoch. The executor derives that epoch from the current time, among other things.
 complete_staged() {
-  local highest=0
-  if ! raise_to_epoch_of_dir "$snapshots$staged" || ! raise_to_epoch_of_dir "$logs$staged" || [ "$highest" -ge "$epoch" ]; then
+  if ! is_before_epoch "$epoch" "$snapshots$staged" || ! is_before_epoch "$epoch" "$logs$staged"; then
     echo "The backup's own epoch isn't below $epoch. Check the controller's clock."
     return 1
   fi
-  begin_epoch "$snapshots$staged" "$logs$staged" || return
+  begin_epoch "$epoch" "$snapshots$staged" "$logs$staged" || return
   echo "$epoch" >"$snapshots$staged/$restored_mark" && echo "$epoch" >"$logs$staged/$restored_mark" || return
   flush "$snapshots$staged"/* "$logs$staged"/* "$snapshots$staged" "$logs$staged" "${snapshots%/*}" "${logs%/*}"
 }

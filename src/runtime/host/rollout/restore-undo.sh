@@ -23,7 +23,7 @@
 # restore may have left only some servers with its data, which must not start next to the others. `restore_swap` then doesn't call
 # `keep_previous`, so the restore can't be undone.
 #: environment restore
-#: reads epoch found outcome phase records restored_mark restoring service since staged
+#: reads epoch outcome phase records restored_mark restoring service since staged
 #: sets agent_id backup down_since epoch identifies outcome reason restoring resumed service work
 #: internal state
 
@@ -76,11 +76,8 @@ undo_state() {
 # After each start, ZooKeeper begins a new log, and names it after its first transaction. All restored logs, including the one
 # that the restore adds (restore-epoch.sh), have names from earlier epochs. Purging never deletes the newest log.
 examine_restored_dir() {
-  local file found
   [ "$(cat "$1/$restored_mark" 2>/dev/null)" = "$epoch" ] || { state=unknown; return 1; }
-  for file in "$1"/log.*; do
-    if zxid_in_name "$file" && [ $((found >> 32)) -ge "$epoch" ]; then state=used; return 1; fi
-  done
+  [ $(($(last_zxid "$1"/log.*) >> 32)) -lt "$epoch" ] || { state=used; return 1; }
 }
 
 restore_withdraw() {

@@ -22,27 +22,32 @@ stored_identity() {
   [ -n "${identity_file-unknown}" ] && target=$(readlink "$(deployed_identity_file)") && echo "${target##*/}"
 }
 
-# On SIGUSR1, an agent kills its tasks, unregisters and exits. Afterward, it can only start with a new ID. Callers run this for
-# every service, so it does nothing unless the executor has requested it with $drain_seconds, the time limit.
+# Callers run this for every service, so it does nothing unless the executor has requested it with $drain_seconds, the time limit.
+# Afterward, the agent can only start with a new ID.
 retire() {
-  # The variables up to $is_dedicated are for `disable_predecessor`, which keeps an imported agent from being restarted.
-  local saved pid name launcher launcher_main_pid launcher_pids unrelated_pid is_dedicated file running deadline=$((SECONDS + ${drain_seconds:-0}))
-  file=$(deployed_identity_file)
-  [ -n "${drain_seconds-}" ] && [ -n "$file" ] || return 0
+  local link
+  link=$(deployed_identity_file)
+  [ -n "${drain_seconds-}" ] && [ -n "$link" ] || return 0
+  # The launcher of an imported agent would start it again.
   disable_predecessor || return
-  running=$(daemon_process)
-  case $running in
+  end_agent "$(daemon_process)" "$drain_seconds" "${drained-}" && stop_and_wait && rm -f "$link"
+}
+
+# end_agent PROCESS SECONDS IS_DRAINED, where PROCESS is `running PID` or the like. On SIGUSR1, an agent kills its tasks, unregisters
+# and exits.
+end_agent() {
+  local process=$1 seconds=$2 is_drained=$3 deadline=$((SECONDS + $2))
+  case $process in
     "running "?*)
-      kill -USR1 "${running#* }"
-      while is_alive "$running"; do
-        [ $SECONDS -lt $deadline ] || { echo "$service was still ending its tasks after $drain_seconds s ([[variable drain_timeout]]). [[Again]]."; return 1; }
+      kill -USR1 "${process#* }"
+      while is_alive "$process"; do
+        [ $SECONDS -lt $deadline ] || { echo "$service was still ending its tasks after $seconds s ([[variable drain_timeout]]). [[Again]]."; return 1; }
         sleep 0.1
       done
       ;;
     running* | unknown)
       # If the masters have already drained the agent, it has no tasks, so a plain stop is enough.
-      [ "${drained-}" = True ] || { echo "The PID of $service is unknown. Send it SIGUSR1, and stop the service when it has exited."; return 1; }
+      [ "$is_drained" = True ] || { echo "The PID of $service is unknown. Send it SIGUSR1, and stop the service when it has exited."; return 1; }
       ;;
   esac
-  stop_and_wait && rm -f "$file"
 }

@@ -10,7 +10,7 @@
 #   resumed        an earlier run began this change, so the files in place may not be the previous ones
 #   stopped        the other services that the change has stopped
 #: environment fresh
-#: reads advice agent_id data directories former_directories fresh last_state outcome problem records resumed retired service
+#: reads advice agent_id data directories former_directories fresh last_state outcome records resumed retired service
 #: reads since state_before stopped user work
 #: sets deadline down_since identifies resumed service silent_deadline work
 
@@ -128,11 +128,12 @@ start_previous() {
   return 1
 }
 
-# The new files aren't in place. $1 is 99 if the previous ones aren't complete either, and 98 if the service must stay stopped.
+# abort_change PROBLEM [STATUS]: the new files aren't in place. STATUS is 99 if the previous ones aren't complete either, and 98 if
+# the service must stay stopped.
 abort_change() {
-  local now=""
+  local problem=$1 status=${2-} now=""
   explain "The new files of $service could not be put in place:" "$problem"
-  [ "${1-}" != 98 ] || exit 4
+  [ "$status" != 98 ] || exit 4
   # The predecessor isn't enabled after an interrupted change, because its files and data may not be in place. A paused service
   # has to stay stopped, and with an empty $state_before, this run hasn't changed anything.
   [ -n "$resumed" ] || [ "${state_before:-paused}" = paused ] || enable_predecessor
@@ -145,7 +146,7 @@ abort_change() {
       if [ "$(daemon_process)" = stopped ]; then now=" $service is not running."; else now=" $service runs as before."; fi
       ;;
   esac
-  if [ "${1-}" = 99 ]; then
+  if [ "$status" = 99 ]; then
     echo "Some of its previous files could not be put back. They are in $records/$work/former.tar"
     echo "Fix the problem on this host, and [[again]]."
     exit 3

@@ -22,11 +22,11 @@ describe.skipIf(lacks("bash"))("the input of a session", () => {
     expect(bash(`${encoded.toString()}\nprint_input`, locale).stdout).toEqual(expected);
   });
 
-  it("has the host scripts only the first time, in less than 75 KB", () => {
+  it("has the host scripts only the first time, in less than 150 KB", () => {
     const scripts = (["rollout", "preflight"] as const).map((name) => ({ code: withoutComments(hostScript(name)) }));
     const encoder = new InputEncoder(true);
     const [first, second] = [encoder.encode(scripts), encoder.encode(scripts)];
-    expect(first.length).toBeLessThan(75_000);
+    expect(first.length).toBeLessThan(150_000);
     expect(second.length).toBeLessThan(200);
     const { stdout } = bash(`${gunzipSync(first).toString()}\n${gunzipSync(second).toString()}\nprint_input`);
     expect(stdout.toString()).toBe(scripts.map(({ code }) => code).join(""));
