@@ -20,7 +20,7 @@ sys.path.append(str(Path(__file__).parents[2] / "src/runtime/executor"))
 
 from mesosc_rollout.facts import findings
 from mesosc_rollout.inputs.records import Record
-from mesosc_rollout.run import host
+from mesosc_rollout.stages import read_host
 
 from .campaign import Campaign
 from .compiler import ask_parent
@@ -157,7 +157,7 @@ def abort(failure: threading.ExceptHookArgs) -> None:
 threading.excepthook = abort
 # These are pure functions, and would take most of the time.
 Record.parse = staticmethod(lru_cache(maxsize=5000)(Record.parse))
-host.shlex = SimpleNamespace(split=cache(shlex.split))
+read_host.shlex = SimpleNamespace(split=cache(shlex.split))
 findings.json = SimpleNamespace(loads=lru_cache(maxsize=500)(json.loads))
 # Frequent collections would traverse the cached projects again and again.
 gc.set_threshold(50_000)

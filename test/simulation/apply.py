@@ -4,12 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
+from mesosc_rollout import session
 from mesosc_rollout.base.advice import Advice
-from mesosc_rollout.driver import Driver
 from mesosc_rollout.facts.lock import Holder
-from mesosc_rollout.loop import roll_out
-from mesosc_rollout.run.run import Scope
-from mesosc_rollout.stages.runner import Runner
+from mesosc_rollout.work.request import Request
 
 from . import reviews
 from .compiler import CompileError, LoadedProject
@@ -64,14 +62,16 @@ class Apply(Invocation):
         reviews.check_reads_only(self)
 
     def _roll_out(self, *, is_review: bool = False, approval: str | None = None) -> None:
-        scope = Scope(
+        request = Request(
+            limit=self.flags.limit or None,
+            approval=approval,
             allows_downtime=self.flags.allows_downtime,
             forks=self.flags.forks,
             is_review=is_review,
             is_restore=self.is_restore,
             maintenance=self.flags.maintenance,
         )
-        roll_out(Runner(Driver(self, scope.forks), scope, self.flags.limit or None, approval))
+        session.run(self, request)
 
 
 class Deployment(Apply):

@@ -14,9 +14,9 @@ from dataclasses import asdict, replace
 from typing import TypeVar
 
 from mesosc_rollout.facts.findings import parse_requirements
+from mesosc_rollout.hosts.connection import Command
 from mesosc_rollout.inputs.records import BUNDLE
 from mesosc_rollout.inputs.types_generated import RequirementJson
-from mesosc_rollout.run.connection import Command
 
 from .compiler import BundleFiles, Files
 from .host import HEALTHY, Archive, Attempt, Bundle, Data, Host, Restore, Service

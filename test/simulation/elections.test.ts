@@ -9,7 +9,7 @@ from itertools import combinations, product
 from mesosc_rollout.facts.probe_result import ProbeResult
 from mesosc_rollout.inputs.plan import Step
 from mesosc_rollout.maintenance.turns import rank
-from mesosc_rollout.run import master_connections
+from mesosc_rollout.work import master_connections
 
 # All masters can connect to each other.
 master_connections.cut_off = lambda *_: []
@@ -18,8 +18,8 @@ def chosen(left, roles):
     steps = [Step("cycle", service=name, group=name, hosts=tuple(h for h in hosts if h in left)) for name, hosts, _ in roles]
     leaders = {name: leader for name, _, leader in roles}
     probe_result = lambda host, service: ProbeResult("leading" if leaders[service] == host else "working")
-    run = Fake(cluster=Fake(probe_result=probe_result), plan=Fake(masters=Fake(name="masters")))
-    return [min(left, key=lambda host: rank(run, steps, host))]
+    cluster = Fake(probe_result=probe_result, plan=Fake(masters=Fake(name="masters")))
+    return [min(left, key=lambda host: rank(cluster, steps, host))]
 
 def elections(left, roles, candidates):
     """In the worst case, in which a host that hasn't rebooted yet wins each election."""
@@ -53,7 +53,7 @@ from mesosc_rollout.maintenance.maintenance_steps import _MaintenancePlanner
 def announced(leader, needs_count=2, by_standby=""):
     group = Fake(members="abc", majority=2, interrupts="marathon", interrupts_by_downtime="marathon", interrupts_by_standby=by_standby)
     probe_result = lambda host, _: ProbeResult("leading" if host == leader else "working")
-    planner = Fake(run=Fake(plan=Fake(group=lambda _: group)), cluster=Fake(probe_result=probe_result))
+    planner = Fake(cluster=Fake(plan=Fake(group=lambda _: group), probe_result=probe_result))
     return _MaintenancePlanner._interruption(planner, Step("halt", service="m", group="m", hosts=("a",), needs_count=needs_count))
 
 result = {

@@ -6,9 +6,9 @@ import json
 from typing import TYPE_CHECKING
 
 from mesosc_rollout.facts.findings import parse_requirements
+from mesosc_rollout.hosts.connection import Reply
 from mesosc_rollout.inputs.plan import Step
 from mesosc_rollout.inputs.records import differences
-from mesosc_rollout.run.connection import Reply
 
 from . import firewall
 from .commands import is_uninstalled

@@ -10,13 +10,12 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from mesosc_rollout.base.advice import _PLACEHOLDER, APPLY, PLAYBOOK, Advice, _parse, render
-from mesosc_rollout.base.options import Options
 from mesosc_rollout.base.wording import with_strings
-from mesosc_rollout.driver import Adapter
 from mesosc_rollout.facts.lock import Holder
+from mesosc_rollout.hosts.adapter import Adapter, Event
+from mesosc_rollout.hosts.connection import Command, Label, Reply
+from mesosc_rollout.hosts.failures import INTERNAL_ERROR
 from mesosc_rollout.inputs.types_generated import EndEvent, Maintenance, ReviewEvent
-from mesosc_rollout.run.connection import Command, Label, Reply
-from mesosc_rollout.stages.runner import INTERNAL_ERROR, Event
 from mesosc_rollout.steps import tarballs
 
 from .clock import Fork, Waiter
@@ -27,7 +26,7 @@ from .session import Session
 from .world import World
 
 FORK_SECONDS = 0.1
-"""The delay between the starts of two parallel tasks. Most tasks are over by then, and need no thread."""
+"""The delay between the starts of two parallel calls. Most calls are over by then, and need no thread."""
 FURTHER_REFUSALS = re.compile(r"^With \[\[.*, the run would still be refused:(\n  .*)*", re.MULTILINE)
 
 # The simulated controller has every tarball. tarballs_test.py tests the real function.
@@ -83,7 +82,6 @@ class Invocation(Adapter):
 
     def __init__(self, name: str, world: World, project: LoadedProject, holder: Holder, flags: Flags) -> None:
         self.name, self.world, self.compiled, self.holder, self.flags = name, world, project, holder, flags
-        self.options = Options(self.variable)
         self.unreachable: tuple[str, ...] = ()
         """The hosts that only this controller can't reach."""
         self.status: int | None = None
@@ -182,7 +180,7 @@ class Invocation(Adapter):
             self.wait(waiter)
 
     def emit(self, event: Event) -> None:
-        self.events.append(with_strings(event, lambda text, _: render(text, self.terms, self.options)))
+        self.events.append(with_strings(event, lambda text, _: render(text, self.terms, self.options())))
         self.note(self.events[-1])
         if event["type"] == "review":
             self.moments.end_survey()
@@ -197,9 +195,9 @@ class Invocation(Adapter):
         if INTERNAL_ERROR in summary:
             raise RuntimeError(summary)
         self.status = 2 if end["causes"] or end["outcome"] == "refused" else 0
-        self.output = render(summary, PLAYBOOK, self.options)
+        self.output = render(summary, PLAYBOOK, self.options())
         # The simulated operator overrides no safety check, so the refusals that would follow an override don't apply.
-        advice = [_parse(match, self.options) for match in _PLACEHOLDER.finditer(FURTHER_REFUSALS.sub("", summary))]
+        advice = [_parse(match, self.options()) for match in _PLACEHOLDER.finditer(FURTHER_REFUSALS.sub("", summary))]
         # The summary can leave it to the operator to fill in a host, which a simulated one can't do.
         self.advice = [each for each in advice if "HOST" not in each.value]
 

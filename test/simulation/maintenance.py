@@ -7,10 +7,11 @@ from dataclasses import replace
 from unittest.mock import patch
 
 from mesosc_rollout.base.advice import maintenance_terms
+from mesosc_rollout.hosts.adapter import Event
 from mesosc_rollout.inputs.plan import Plan
 from mesosc_rollout.inputs.types_generated import Maintenance
-from mesosc_rollout.run import restart_progress, stopped
-from mesosc_rollout.stages.runner import Event
+from mesosc_rollout.maintenance import restart
+from mesosc_rollout.work import stopped
 
 from .apply import Apply
 from .campaign import Campaign, faults_at
@@ -42,7 +43,7 @@ _REBOOT = "maintain zookeeper: restart --run --reboot"
 MAINTENANCE_RULES: dict[str, tuple[Disable, Witness]] = {
     "quorum": (MUTATIONS["quorum_remains"], Witness(_REBOOT, ("z3 is-stopped before the cycle of zookeeper on z2",))),
     "resume": (
-        lambda: patch.object(restart_progress, "RESUME_SECONDS", 0),
+        lambda: patch.object(restart, "RESUME_SECONDS", 0),
         Witness(_REBOOT, ("controller-is-killed before the cycle of zookeeper on z3",)),
     ),
     "skip": (lambda: patch.object(stopped, "members", lambda *_: []), Witness("maintain zookeeper: stop z1", ())),

@@ -9,14 +9,13 @@ import { lacks } from "../helpers/needs.ts";
  */
 const watch = (probes: unknown, changed: string): string => `
 from mesosc_rollout.facts.probe_result import ProbeResult
-from mesosc_rollout.base.store import MemoryStore
 from mesosc_rollout.mesos.watch import Watch
-run = Fake(store=MemoryStore(), plan=Fake(masters=Fake(service="master", members="abc")))
-watch = Watch(run, 0, None, {(host, "master"): ProbeResult("working") for host in "${changed}"})
+cluster = Fake(plan=Fake(masters=Fake(service="master", members="abc")))
+watch = Watch(cluster, None, Fake(read_errors=lambda host, _: result["read"].append(host.name)))
+changed = {(host, "master"): ProbeResult("working") for host in "${changed}"}
 result = {"failed": [], "read": []}
 for name, time, status in ${JSON.stringify(probes)}:
-    host = Fake(name=name, probe=lambda _: ProbeResult(status, time), note_errors=lambda _: result["read"].append(name))
-    if watch._find_exit(Fake(host=host)):
+    if watch._find_exit(Fake(name=name, probe=lambda _: ProbeResult(status, time)), changed):
         result["failed"].append(name)`;
 
 const exits = (host: string, status: string, seconds: number) => [

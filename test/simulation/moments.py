@@ -8,9 +8,9 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Callable, Sequence
 
+from mesosc_rollout.hosts.connection import Command, Label
 from mesosc_rollout.inputs.plan import Step
 from mesosc_rollout.inputs.records import BUNDLE
-from mesosc_rollout.run.connection import Command, Label
 
 START = "at the start"
 """Before the first run."""

@@ -11,7 +11,7 @@ function evaluate(expression: string, given: unknown): unknown {
 from mesosc_rollout.base.passwords import mask_passwords
 from mesosc_rollout.inputs.records import Record, differences
 from mesosc_rollout.inputs.stored_passwords import without_passwords
-from mesosc_rollout.steps.prepare import _difference
+from mesosc_rollout.steps.differences import _difference
 given = json.load(sys.stdin)
 print(json.dumps(${expression}))`;
   const env = { ...process.env, PYTHONPATH: "src/runtime/executor" };

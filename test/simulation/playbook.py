@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from mesosc_rollout.base.advice import PLAYBOOK
+from mesosc_rollout.hosts.adapter import Event
 from mesosc_rollout.playbook import request
 from mesosc_rollout.playbook.report import Report
-from mesosc_rollout.stages.runner import Event
 
 from . import reviews
 from .invocation import Invocation
@@ -20,8 +20,8 @@ class Playbook(Invocation):
     def _execute(self) -> None:
         flags, nodes = self.flags, self.project.plan.nodes
         self.progress: list[str] = []
-        self.report = Report(self.options, self.progress.append, is_check=flags.check)
-        given = request.Request(
+        self.report = Report(self.options(), self.progress.append, is_check=flags.check)
+        given = request.Flags(
             limit=tuple(node for node in nodes if node in (flags.limit or nodes)),
             forks=flags.forks,
             is_restore=self.is_restore,

@@ -8,23 +8,31 @@ from unittest.mock import Mock, patch
 
 from mesosc_rollout.facts.master_state import parse_master_state
 from mesosc_rollout.mesos import reelection
+from mesosc_rollout.work.notes import Notes
+from mesosc_rollout.work.progress import MesosProgress
 
 METRICS = json.dumps({f"master/{name}": 1 for name in ("slaves_active", "frameworks_active", "tasks_running")})
 
 
-def warns(*registrations: int | None, service: str = "chronos", elections: tuple[int, ...] = (100, 100, 100)) -> bool:
-    """Each poll shows one registration, or hides it. By the masters' clock, the election was at 5000."""
-    master_states = []
-    for time in registrations:
+def warns(*registrations: int | None, service: str = "chronos", is_witnessed: bool = False) -> bool:
+    """Each poll shows one registration, or hides it. By the masters' clock, the election was at 5000.
+
+    With `is_witnessed`, another master finishes the check during the last poll.
+    """
+    mesos, notes, remaining = MesosProgress(unverified_election=100), Notes(), list(registrations)
+
+    def master_state(*_: str) -> object:
+        time = remaining.pop(0)
+        if is_witnessed and not remaining:
+            mesos.unverified_election = 0
         framework = {"name": service, "active": True, "registered_time": 10, "reregistered_time": time}
         page = json.dumps({"frameworks": [framework] if time else []})
-        master_states.append(
-            parse_master_state(["clock 5020", f"page metrics {METRICS}", f"page tasks {page}", "end"], 120)
-        )
-    task = Mock(**{"host.master_state.side_effect": master_states, "run.polls.return_value": master_states})
-    with patch.object(reelection, "unverified_election", return_value=Mock(**{"get.side_effect": elections})):
-        reelection.warn_of_stalled_frameworks(task, [Mock(service=service, framework_name=service)])
-    return task.run.warnings.put.called
+        return parse_master_state(["clock 5020", f"page metrics {METRICS}", f"page tasks {page}", "end"], 120)
+
+    frameworks = [Mock(service=service, framework_name=service)]
+    with patch.object(reelection, "polls", return_value=registrations):
+        reelection.warn_of_stalled_frameworks(Mock(master_state=master_state), mesos, notes, frameworks)
+    return bool(notes.warnings)
 
 
 class AfterAnElection(unittest.TestCase):
@@ -36,7 +44,7 @@ class AfterAnElection(unittest.TestCase):
         self.assertFalse(warns(4990, 5015))
 
     def test_one_master_is_enough_as_a_witness(self) -> None:
-        self.assertFalse(warns(None, None, elections=(100, 100, 0)))
+        self.assertFalse(warns(None, None, is_witnessed=True))
 
     def test_other_frameworks_may_keep_their_scheduler(self) -> None:
         self.assertFalse(warns(4990, service="marathon"))

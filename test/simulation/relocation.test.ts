@@ -89,8 +89,10 @@ from mesosc_rollout.base.errors import RolloutError
 from mesosc_rollout.steps import relocation
 from mesosc_rollout.facts.marathon import parse_apps
 from mesosc_rollout.facts.master_state import parse_master_state
-from mesosc_rollout.run.run import Run, Scope
-from mesosc_rollout.base.store import MemoryStore
+from mesosc_rollout.base.options import Options
+from mesosc_rollout.cluster.cluster import Cluster
+from mesosc_rollout.work.notes import Notes
+from mesosc_rollout.work.progress import Progress
 clock = Fake()
 def sleep(seconds):
     clock.now += seconds
@@ -119,27 +121,24 @@ marathon = Fake(service="marathon", is_agents=False, framework_name="marathon", 
 def plan():
     groups = [Fake(service="agent", is_agents=True, members="ab"), *[marathon] * (case.answer is not None)]
     return Fake(groups=groups, masters=Fake(members="", service="m"), sync_seconds=0)
-host = Fake(name="m", master_state=master_state, apps=apps, run_locked=lambda _: None, checked=lambda *_: None)
-def check(run):
-    relocation.check_apps(Fake(run=run, host=host, step=1))
-    relocation.check_relocation(Fake(run=run, host=host, step=1))
-def take_turn(run, hosts):
-    relocation.Batch = lambda *_: Fake(hosts=hosts, identities=lambda: {each: each.upper() for each in hosts})
-    relocation.await_apps(Fake(run=run, host=host, step=0))
-    relocation.await_relocation(Fake(run=run, host=host, step=0))
 def outcome():
     clock.now, clock.is_drained = 100, False
-    run = Run(Fake(plan=plan()), MemoryStore(), Fake(variable=lambda _: None, now=lambda: clock.now, sleep=sleep, show=lambda _: None), None, Scope())
-    run.remaining_steps.put(Fake(steps=[Fake(drains=True, hosts="b")]))
+    cluster, notes = Cluster(Fake(plan=plan()), Options(lambda _: None)), Notes()
+    progress = Progress(Fake(steps=[Fake(drains=True, hosts="b"), Fake(drains=False)]))
+    host = Fake(name="m", master_state=master_state, apps=apps, run_locked=lambda _: None, checked=lambda *_: None, events=Fake(show=lambda _: None))
+    host.plan, host.options, host.clock = cluster.plan, cluster.options, Fake(now=lambda: clock.now, sleep=sleep)
+    def before_drain(name):
+        batch = Fake(cluster=cluster, progress=progress, index=0, hosts=name, identities=lambda: {name: name.upper()})
+        relocation.before_drain(host, [host], batch, notes)
     try:
         for _ in range(case.batches):
             clock.is_drained = False
-            take_turn(run, "a")
+            before_drain("a")
             clock.is_drained = True
-            take_turn(run, case.resumes) if case.resumes else check(run)
+            before_drain(case.resumes) if case.resumes else relocation.after_drains(host, [host], cluster, progress, notes, 1)
     except RolloutError as error:
         return str(error).split(": ", 1)[1].split(". ")[0]
-    return " ".join([f"passed after {clock.now - 100:.0f} s", *(each for each in run.warnings.names() if each.startswith(case.warnings))])
+    return " ".join([f"passed after {clock.now - 100:.0f} s", *(each for each in sorted(notes.warnings) if each.startswith(case.warnings))])
 `;
 
 /** `answer` has the fields that Marathon changes after the drain, or its HTTP status. Without it, Marathon isn't in the cluster file. */

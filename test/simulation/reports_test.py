@@ -6,7 +6,6 @@ import json
 import unittest
 from pathlib import Path
 from types import SimpleNamespace
-from unittest.mock import patch
 
 from mesosc_rollout.cluster.data_order import DataOrder, first_data_id
 from mesosc_rollout.cluster.ownership import clones
@@ -14,9 +13,8 @@ from mesosc_rollout.facts.facts import Facts
 from mesosc_rollout.facts.probe_result import ProbeResult
 from mesosc_rollout.inputs.plan import Group
 from mesosc_rollout.inputs.records import Record
-from mesosc_rollout.run import clients
-from mesosc_rollout.run.review import health_lines
-from mesosc_rollout.run.run import Scope
+from mesosc_rollout.work import clients
+from mesosc_rollout.work.review import health_lines
 
 
 def summary(*statuses: str, stopped_by: str = "") -> list[str]:
@@ -27,7 +25,7 @@ def summary(*statuses: str, stopped_by: str = "") -> list[str]:
         service="zk", members=hosts, voters=hosts, existing_members=(), retained="", is_ensemble=True
     )
     plan = SimpleNamespace(groups=[group], masters=SimpleNamespace(service=""), host=str, title=lambda _: "zk")
-    return health_lines(SimpleNamespace(cluster=None, plan=plan, scope=Scope()), health)
+    return health_lines(SimpleNamespace(plan=plan), (), health)
 
 
 def order_of(probe_results: dict[str, ProbeResult]) -> DataOrder:
@@ -68,9 +66,8 @@ class ProbeResults(unittest.TestCase):
 
     def test_advice_cites_no_step_that_the_review_omits(self) -> None:
         plan = SimpleNamespace(outline=[{"text": "stop z1"}, {"text": "start z4"}, {"text": "restart"}])
-        run = SimpleNamespace(plan=plan)
-        with patch.object(clients, "planned_numbers", lambda _: SimpleNamespace(get=lambda: [2, 3, 3])):
-            self.assertEqual(clients.citations(run, "the rollout"), ["the rollout", "step 1", 'the step "restart"'])
+        work = SimpleNamespace(planned_numbers=(2, 3, 3))
+        self.assertEqual(clients.citations(plan, work, "the rollout"), ["the rollout", "step 1", 'the step "restart"'])
 
     def test_hosts_that_are_out_of_service_share_a_clause(self) -> None:
         self.assertEqual(

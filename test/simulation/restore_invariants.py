@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from mesosc_rollout.run.connection import Reply
+from mesosc_rollout.hosts.connection import Reply
 
 from .host import Service
 from .invariants import Watch

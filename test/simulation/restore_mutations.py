@@ -5,10 +5,10 @@ from __future__ import annotations
 from unittest.mock import patch
 
 from mesosc_rollout.playbook import request
-from mesosc_rollout.restore import restore_tasks, undo
+from mesosc_rollout.restore import restore_actions, undo
 from mesosc_rollout.restore.old_servers import OldServers
 from mesosc_rollout.restore.restore_steps import RestorePlanner
-from mesosc_rollout.stages import find_steps
+from mesosc_rollout.stages import decide
 
 from .mutations import Disable, Witness, returning
 from .restore_commands import RestoreShell
@@ -29,13 +29,13 @@ RULES: dict[str, tuple[Disable, Witness]] = {
         Witness("restore: more servers", ("s2 dies",)),
     ),
     "unknown_servers": (returning(OldServers, "require_known"), Witness(MOVED, (), start="no-state")),
-    "retire": (lambda: patch.dict(restore_tasks.ACTIONS, retire=lambda *_: []), Witness(MOVED, ())),
+    "retire": (returning(restore_actions, "_retire", []), Witness(MOVED, ())),
     "preflight": (
-        lambda: patch.object(RestorePlanner, "_checked", lambda _, rollout: rollout),
+        lambda: patch.object(RestorePlanner, "_checked", lambda _, work: work),
         Witness(SAME, ("s2 lacks-software",)),
     ),
     "rollout_refuses": (
-        returning(find_steps, "require_finished_restores"),
+        returning(decide, "require_finished_restores"),
         Witness(SAME, ("killed-at-first-stop",), "rollout", "one-fork"),
     ),
     "undo": (returning(undo, "_is_complete", False), Witness(MOVED, ("backup-is-corrupt",))),
@@ -47,5 +47,5 @@ RULES: dict[str, tuple[Disable, Witness]] = {
         lambda: patch.object(RestorePlanner, "phases", lambda *_: {}),
         Witness(SAME, ("backup-is-corrupt", "controller-is-killed after the restore_revert on s1 in the undo")),
     ),
-    "resync": (returning(find_steps, "mark_late_members"), Witness(SAME, ("s3 dies",))),
+    "resync": (returning(decide, "mark_late_members"), Witness(SAME, ("s3 dies",))),
 }

@@ -28,7 +28,7 @@ function assembled(out: string, node: string): Promise<unknown> {
   return executorResult(`from hashlib import sha256
 from pathlib import Path
 from mesosc_rollout.base.errors import RolloutError
-from mesosc_rollout.run.connection import Command, shell_input
+from mesosc_rollout.hosts.connection import Command, shell_input
 read = lambda path: Path(${JSON.stringify(out)}, path).read_bytes()
 try:
     result = []

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from mesosc_rollout.base.errors import UnreachableError
-from mesosc_rollout.run.connection import Command, Label, Reply
+from mesosc_rollout.hosts.connection import Command, Label, Reply
 
 from .clock import Waiter
 from .commands import DISRUPTIVE, Stage

@@ -14,13 +14,13 @@ VOTERS = ("z1", "z2", "z3")
 
 def describe(fact_of_z1: str, *hosts: str, needs_count: int = 2) -> str:
     lines = [f"report zookeeper {fact}" for fact in ("status working", fact_of_z1, "end")]
-    run = Mock()
-    run.plan.group.return_value = Group("main", voters=VOTERS)
-    run.cluster.probe_result = lambda host, _: (
+    cluster = Mock()
+    cluster.plan.group.return_value = Group("main", voters=VOTERS)
+    cluster.probe_result = lambda host, _: (
         parse_probe_result("zookeeper", lines, 0) if host == "z1" else ProbeResult("working")
     )
     step = Step("cycle", service="zookeeper", hosts=hosts, needs_of=VOTERS, needs_count=needs_count)
-    return "\n".join(stalled_logs.describe(run, step))
+    return "\n".join(stalled_logs.describe(cluster, step))
 
 
 class StalledLogs(unittest.TestCase):

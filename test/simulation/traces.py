@@ -12,8 +12,9 @@ from pathlib import Path
 from .invocation import Invocation
 from .session import Session
 
-RANDOM = re.compile(r"\b[0-9a-f]{16,}\b|(?<=commit )[0-9a-f]{7}\b")
+RANDOM = re.compile(r"\b[0-9a-f]{16,}(?=\b|_)|(?<=commit )[0-9a-f]{7}\b|(?<=\"ca\":\")[\w+/ ,]{16,}")
 """Digests and commits, which depend on the keys, the directory and the time of each simulation."""
+KEY_ID = re.compile(r"(?<=DIGEST\.)[0-9a-f]{8}(?=\.)|\b[0-9a-f]{8}(?=:DIGEST)")
 TODAY = re.compile(r'(?<=":")\d{4}-\d\d-\d\d(?=")')
 
 
@@ -22,7 +23,7 @@ def write(name: str, runs: Iterable[Invocation], folder: Path) -> None:
     if directory := os.environ.get("TRACES"):
         text = "\n".join([name, *_lines(list(runs)), ""]).replace(str(folder), "FOLDER")
         file = Path(directory, f"{sha256(name.encode()).hexdigest()[:16]}.txt")
-        file.write_text(TODAY.sub("DATE", RANDOM.sub("DIGEST", text)))
+        file.write_text(TODAY.sub("DATE", KEY_ID.sub("KEY", RANDOM.sub("DIGEST", text))))
 
 
 def _lines(runs: list[Invocation]) -> Iterator[str]:

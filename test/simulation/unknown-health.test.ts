@@ -8,15 +8,14 @@ const outcomes = (decide: string): Promise<unknown> =>
   executorResult(`
 from mesosc_rollout.decisions.backups import BackupPlanner
 from mesosc_rollout.base.errors import RolloutError
-from mesosc_rollout.base.store import MemoryStore
 from mesosc_rollout.cluster.cluster import Cluster
 from mesosc_rollout.facts.facts import Facts, parse_facts
 from mesosc_rollout.inputs.records import Record
 from mesosc_rollout.facts.probe_result import ProbeResult
 from mesosc_rollout.restore.restore_steps import RestorePlanner
 def cluster_of(facts, **plan):
-    cluster = Cluster(Fake(plan=Fake(nodes=["z1"], **plan), record=lambda *_: Record({}, {})), None, MemoryStore())
-    cluster.gathered_facts.put(facts, "z1")
+    cluster = Cluster(Fake(plan=Fake(nodes=["z1"], **plan), record=lambda *_: Record({}, {})), None)
+    cluster.note_facts("z1", facts)
     cluster.complete(Fake())
     return cluster
 def decide(probe):${decide}
@@ -29,7 +28,7 @@ result = {status: outcome(status) for status in ("working", "stopped", "unknown"
 
 const restorePlanner = `
     planner = object.__new__(RestorePlanner)
-    planner.plan, planner.run = Fake(ensemble="main", services={"z1": "zookeeper"}), Fake(plan=Fake(imported=()))
+    planner.plan, planner.cluster = Fake(ensemble="main", services={"z1": "zookeeper"}), Fake(plan=Fake(imported=()))
     planner.probe_results, planner.facts = {"z1": probe}, {"z1": Fake(owners={})}
     restore = Fake(servers_before=lambda phase: ["z1"], servers={}, to_retire=(), again_flag="AGAIN")`;
 

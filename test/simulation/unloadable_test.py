@@ -3,30 +3,21 @@
 from __future__ import annotations
 
 import unittest
-from types import SimpleNamespace
 
-from mesosc_rollout.base.store import MemoryStore
 from mesosc_rollout.restore import unloadable
 
 
 def advice(**hosts: dict[int, str]) -> str | None:
     """For a restore of the archive from 12:30. Each host has archives by minute, with their verdicts."""
-    run = SimpleNamespace(store=MemoryStore())
+    candidates = {}
     for host, archives in hosts.items():
         catalog = ["to=/my backups", "", "archive=cut.tar", "damaged=true"]
         for minute, verdict in archives.items():
             time = f"2026-12-27T12:{minute}:00Z"
             catalog += ["", f"archive={minute}.tar", f"node={host}", f"time={time}", f"loadable={verdict}"]
-        unloadable.note(
-            run,
-            host,
-            [
-                "unloadable CRC check failed",
-                "rejected a 2026-12-27T12:30:00Z",
-                *(f"catalog {line}" for line in catalog),
-            ],
-        )
-    return unloadable.advice(run, "2026-12-27T12:30:00Z")
+        lines = ["unloadable CRC check failed", "rejected a 2026-12-27T12:30:00Z"]
+        candidates[host] = unloadable.parse(host, [*lines, *(f"catalog {line}" for line in catalog)]).candidates
+    return unloadable.advice(candidates, "2026-12-27T12:30:00Z")
 
 
 class NextBestArchive(unittest.TestCase):

@@ -54,7 +54,7 @@ export function metadataFrom(properties: ReadonlyMap<string, string>): BackupMet
   }
   if (Number.isNaN(Date.parse(value("time")))) return invalid("time");
   if (!/^(0x[\da-f]{1,16})?$/.test(value("zxid"))) return invalid("zxid");
-  // A removal has stopped a healthy server for this backup. The executor's backup_tasks.py assigns the ID.
+  // A removal has stopped a healthy server for this backup. The executor's backup_actions.py assigns the ID.
   const wasHealthy = /^last\.\d+$/.test(value("id"));
   return {
     daemon: value("daemon"),

@@ -33,7 +33,7 @@ test("the package runs offline, has its licenses, and supports code written for 
   // Deploying needs the Python and shell code, which isn't in the bundles.
   const playbook = ["compile", join(root, "fixtures/walkthrough/cluster.mesos"), "--format", "ansible"];
   await ran(join(folder, "node_modules/.bin/mesosc"), ...playbook, "-o", join(folder, "playbook"));
-  expect(existsSync(join(folder, "playbook/action_plugins/mesosc_rollout/loop.py"))).toBe(true);
+  expect(existsSync(join(folder, "playbook/action_plugins/mesosc_rollout/session.py"))).toBe(true);
   expect(existsSync(join(installed, "src/runtime/adapters/ssh/__main__.py"))).toBe(true);
   const licenses = readFileSync(join(installed, "dist/LICENSES.txt"), "utf8");
   expect(licenses).toMatch(/^chevrotain \d.*\n\n[^]+Apache License/m);

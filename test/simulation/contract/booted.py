@@ -7,8 +7,8 @@ from functools import cached_property
 from hashlib import sha256
 from pathlib import Path
 
+from mesosc_rollout.hosts.connection import Command, Reply
 from mesosc_rollout.inputs.scripts import ANY_SERVICE, split_service_script
-from mesosc_rollout.run.connection import Command, Reply
 
 from ..compiler import ask_parent
 from .player import Output

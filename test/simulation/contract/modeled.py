@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 from types import SimpleNamespace
 
-from mesosc_rollout.run.connection import Command, Reply
+from mesosc_rollout.hosts.connection import Command, Reply
 
 from ..faults import FAULTS
 from ..firewall import NAME as FIREWALL

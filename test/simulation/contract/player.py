@@ -13,10 +13,10 @@ from typing import NamedTuple, Protocol
 
 from mesosc_rollout.facts.master_state import MasterState, parse_master_state
 from mesosc_rollout.facts.probe_result import words_after
+from mesosc_rollout.hosts.connection import Command, Reply
+from mesosc_rollout.hosts.host import PREFLIGHT
 from mesosc_rollout.inputs.firewall_rules import parse_rules, temporary_file
 from mesosc_rollout.inputs.scripts import ANY_SERVICE, backup_script
-from mesosc_rollout.run.connection import Command, Reply
-from mesosc_rollout.run.host import PREFLIGHT
 
 from ..commands import DISRUPTIVE
 from ..compiler import Compiled, compile_in

@@ -1,5 +1,5 @@
 // The steps that install the software of new and upgraded services, with `install = true`.
-// A rollout derives the same steps from preflight (mesosc_rollout/run/software.py), and omits the software that a host has.
+// A rollout derives the same steps from preflight (mesosc_rollout/work/software.py), and omits the software that a host has.
 //
 // Most software is installed in a step before all others. But a package can restart its running service, so on a host in use, the
 // daemon is installed at the node's turn: within the step that restarts or starts the service on that node.

@@ -158,7 +158,7 @@ function withHostFacts(
   };
 }
 
-/** The executor's run/diverged.py records them. */
+/** The executor's work/diverged.py records them. */
 const divergenceParts = ["culprit", "leader", "follower"] as const;
 
 function describeStop({ by, time, reason }: Stop): string {

@@ -1,1 +1,1 @@
-"""What every layer uses: errors, the operator's variables, advice and storage."""
+"""What every layer uses: errors, the operator's variables, advice and the clock."""

@@ -1,4 +1,4 @@
-"""The errors that end a task early."""
+"""The errors that end an action early."""
 
 from __future__ import annotations
 
@@ -19,3 +19,8 @@ class RolloutError(Exception):
 
 class UnreachableError(Exception):
     """The connection failed or the deadline passed. The command may have run, or may still be running."""
+
+    def __init__(self, message: str, host: str = "") -> None:
+        """A connection leaves `host` to its caller."""
+        super().__init__(message)
+        self.host = host

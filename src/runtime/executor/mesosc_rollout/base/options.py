@@ -80,11 +80,24 @@ class Options:
     """Reads the operator's variables.
 
     `variable` returns None if one isn't set, and raises ValueError if it can't be evaluated. `sync_seconds` returns the longest
-    time that an ensemble allows for copying its data.
+    time that an ensemble allows for copying its data. `given` has the names of all variables that are set.
     """
 
-    def __init__(self, variable: Callable[[str], object], sync_seconds: Callable[[], int] = lambda: 0) -> None:
-        self._variable, self._sync_seconds = variable, sync_seconds
+    def __init__(
+        self,
+        variable: Callable[[str], object],
+        sync_seconds: Callable[[], int] = lambda: 0,
+        given: Collection[str] = (),
+    ) -> None:
+        self._variable, self._sync_seconds, self.given = variable, sync_seconds, given
+
+    def assuming(self, values: Mapping[str, str]) -> Options:
+        """The same options with further variables, whose names have no prefix."""
+        added = {PREFIX + name: value for name, value in values.items()}
+        return Options(lambda name: added.get(name) or self._variable(name), self._sync_seconds, self.given)
+
+    def text(self, name: str) -> str:
+        return self._read(name, "", str, "a text")
 
     def names(self, name: str) -> tuple[str, ...]:
         return self._read(name, (), _names, "names separated by commas, or a list")

@@ -21,8 +21,9 @@ from functools import cached_property
 from typing import Literal
 
 from ..base.options import Options
-from ..base.store import Store, Table
 from ..facts.facts import Facts
+from ..facts.findings import Results
+from ..facts.master_state import MasterState
 from ..facts.probe_result import ProbeResult
 from ..inputs.compiled_output import CompiledOutput
 from ..inputs.plan import Group, Plan
@@ -31,6 +32,7 @@ from .data_order import DataOrder
 from .lost_majority import advice_without_quorum
 from .membership import quorum_in, votes_needed
 from .ownership import Ownership
+from .reachability import ConnectionTests
 
 ProbeResults = Mapping[tuple[str, str], ProbeResult]
 """By host and service."""
@@ -40,38 +42,51 @@ Presence = Literal["deployed", "imported", "wiped", "new", "unknown"]
 class Cluster:
     """The state of the cluster. It is complete once all facts are gathered, and each action and health check updates it."""
 
-    def __init__(self, compiled: CompiledOutput, options: Options, store: Store) -> None:
+    def __init__(self, compiled: CompiledOutput, options: Options) -> None:
         self.compiled, self.options = compiled, options
-        self.gathered_facts: Table[Facts] = Table(store, "facts")
-        """For every host that the run has tried to lock, including the unreachable ones."""
-        self.deployed: Table[Record | None] = Table(store, "deployed")
+        self.preflight: dict[str, Results] = {}
+        """The latest results of each host on which preflight has run."""
+        self.connections: dict[str, ConnectionTests] = {}
+        """Whether each Mesos master could connect to the others before the first step."""
+        self.probe_results: ProbeResults = {}
+        """The latest health of each service that was probed."""
+        self.master_state: MasterState | None = None
+        """The agents and frameworks that the leading Mesos master listed at the latest health check."""
+        self.deployed: dict[tuple[str, str], Record | None] = {}
         """The records that this run has deployed, by host and service."""
-        self._ownership: Table[Ownership] = Table(store, "ownership")
-        self._probe_results: Table[ProbeResults] = Table(store, "reports")
+        self._gathered: dict[str, Facts] = {}
+        self._ownership: Ownership | None = None
+
+    def copy_with(self, options: Options) -> Cluster:
+        """The cluster as the next run would find it, if this one has changed nothing. The copy is not yet complete."""
+        other = Cluster(self.compiled, options)
+        other.preflight, other.connections, other._gathered = (
+            dict(self.preflight),
+            self.connections,
+            dict(self._gathered),
+        )
+        return other
+
+    def note_facts(self, host: str, facts: Facts) -> None:
+        self._gathered[host] = facts
+        vars(self).pop("facts", None)
 
     def complete(self, ownership: Ownership) -> None:
         """Ends the gathering of facts. `ownership` says which hosts and services belong to this cluster."""
-        self._ownership.put(ownership)
-        for name in ("facts", "ownership"):
-            vars(self).pop(name, None)
+        self._ownership = ownership
         found = {host: {**each.leaving_voter_probe_results, **each.probe_results} for host, each in self.facts.items()}
         self.note_probe_results({(host, service): each for host in found for service, each in found[host].items()})
 
     def amend(self, host: str, facts: Facts) -> None:
         """Replaces the facts of a host, to add conclusions that follow from the facts of the other hosts."""
-        self.gathered_facts.put(facts, host)
-        self.facts[host] = facts
+        self._gathered[host] = self.facts[host] = facts
 
     def note_probe_results(self, probe_results: ProbeResults) -> None:
-        self.probe_results = {**(self._probe_results.get() or {}), **probe_results}
-        self._probe_results.put(self.probe_results)
+        self.probe_results = {**self.probe_results, **probe_results}
 
     def note_deployed(self, host: str, service: str, record: Record | None) -> None:
-        """Stores the record that this run has deployed.
-
-        After a rollback, None restores the record from the start of the run.
-        """
-        self.deployed.put(record, f"{host} {service}")
+        """After a rollback, None restores the record from the start of the run."""
+        self.deployed[host, service] = record
 
     @property
     def plan(self) -> Plan:
@@ -79,16 +94,23 @@ class Cluster:
 
     @property
     def is_complete(self) -> bool:
-        return self._ownership.get() is not None
+        return self._ownership is not None
 
-    @cached_property
+    @property
     def ownership(self) -> Ownership:
-        return self._ownership.require()
+        if self._ownership is None:
+            raise LookupError("The cluster is not complete yet.")
+        return self._ownership
+
+    @property
+    def gathered_facts(self) -> dict[str, Facts]:
+        """For every host that the run has tried to lock, including the unreachable ones, sorted by name."""
+        return dict(sorted(self._gathered.copy().items()))
 
     @cached_property
     def facts(self) -> dict[str, Facts]:
         """The facts of the hosts that have answered: first the nodes in the order of the cluster file, then the removed hosts."""
-        facts = self.gathered_facts.all()
+        facts = self.gathered_facts
         return {
             host: facts[host] for host in [*self.plan.nodes, *facts] if host in facts and not facts[host].unreachable
         }
@@ -99,13 +121,7 @@ class Cluster:
         return self.ownership.reached
 
     def facts_of(self, host: str) -> Facts:
-        """The facts of one host. Unlike `facts`, this doesn't load the facts of all other hosts."""
-        return self.gathered_facts.get(host) or Facts(unreachable="it wasn't contacted")
-
-    @cached_property
-    def probe_results(self) -> ProbeResults:
-        """The latest health of each service that was probed."""
-        return self._probe_results.get() or {}
+        return self._gathered.get(host) or Facts(unreachable="it wasn't contacted")
 
     def find_probe_result(self, host: str, service: str) -> ProbeResult | None:
         return self.probe_results.get((host, service))
@@ -233,14 +249,14 @@ class Member:
     @property
     def latest_record(self) -> Record | None:
         """The configuration that this run has deployed, or else the one that the host has reported."""
-        return self.cluster.deployed.get(f"{self.host} {self.group.service}") or self.host_record
+        return self.cluster.deployed.get((self.host, self.group.service)) or self.host_record
 
     @property
     def records_on_disk(self) -> list[Record]:
         """The configuration that the member would start with, or both candidates if an interruption has left that unknown."""
         service = self.group.service
         # After an interruption, the facts have the record that matches the voters in the files, unless those show no voters.
-        known = self.cluster.deployed.get(f"{self.host} {service}") or self.facts.records_on_disk.get(service)
+        known = self.cluster.deployed.get((self.host, service)) or self.facts.records_on_disk.get(service)
         if not known and self.pending_record:
             return self.possible_records
         return [record] if (record := known or self.record) else []

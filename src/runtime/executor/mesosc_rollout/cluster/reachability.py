@@ -20,6 +20,14 @@ class FailedConnection(NamedTuple):
     """The address and the port that the target advertises."""
 
 
+class ConnectionTests(NamedTuple):
+    """The tests from one master."""
+
+    failures: list[FailedConnection]
+    unknown: list[str]
+    """The peers whose test couldn't run."""
+
+
 def among(masters: Collection[str], failures: Iterable[FailedConnection]) -> list[FailedConnection]:
     return [each for each in failures if each.source in masters and each.target in masters]
 

@@ -182,7 +182,7 @@ def latest_in(facts: Mapping[str, Facts], owner: str) -> HistoryEntry | None:
 def is_same_goal(left: str, right: str) -> bool:
     """Whether two goals are equal.
 
-    Digests of secrets with different keys are ignored here, and prepare.py compares those on the hosts.
+    Digests of secrets with different keys are ignored here, and steps/readiness.py compares those on the hosts.
     """
     ours, theirs = left.split("."), right.split(".")
     return ours == theirs or (ours[0] == theirs[0] and ours[1:2] != theirs[1:2])

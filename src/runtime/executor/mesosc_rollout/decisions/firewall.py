@@ -3,8 +3,8 @@
 In between, a host admits both the deployed and the new connections. This only depends on the hosts' facts, so no state
 file is needed.
 
-Suppose that z4 (192.0.2.4) replaces z3 (192.0.2.3). `FirewallPlanner.staged` turns the changes of the firewall's files, which are
-a "bundle" (bundles.py), into these:
+Suppose that z4 (192.0.2.4) replaces z3 (192.0.2.3). `staged` turns the changes of the firewall's files, which are a "bundle"
+(bundles.py), into these:
 
     host      before the steps    after the steps
     z1, z2    update              close
@@ -17,220 +17,118 @@ The first column also loads temporary rules, which admit all four servers to por
 
 from __future__ import annotations
 
-import json
-from collections.abc import Container, Iterator, Mapping, Sequence
-from dataclasses import replace
-from ipaddress import ip_address
+from collections.abc import Container, Iterator, Sequence
+from dataclasses import dataclass, replace
 
-from ..base.errors import RolloutError
-from ..base.wording import listed
 from ..cluster.cluster import Cluster
-from ..facts.facts import DeployedBundle
-from ..facts.findings import Finding
-from ..inputs.firewall_rules import (
-    AGENT_PORT,
-    LIBPROCESS_PORT,
-    SSH_PORT,
-    SUFFIX,
-    Rule,
-    dynamic_rules,
-    from_addresses,
-    may_admit,
-    parse_rules,
-    rules_of_port,
-    temporary_file,
-    union,
-)
+from ..inputs.firewall_rules import SSH_PORT, Rule, from_addresses, may_admit, temporary_file, union
 from ..inputs.plan import Step
 from ..inputs.records import BUNDLE
 from .bundles import BundleChange
+from .firewall_hosts import FirewallHost, Rules, firewall_hosts, is_firewall
 
 
-def is_firewall(bundle: str) -> bool:
-    return bundle.endswith(SUFFIX)
+@dataclass(frozen=True)
+class _Transition:
+    """What a host's stages depend on beyond the host itself."""
+
+    shut_out: frozenset[str]
+    """The leaving hosts that the nodes have already blocked. The temporary rules don't admit them again."""
+    in_use: frozenset[str]
+    """The hosts that may have connections during the steps."""
+    extra_sources: Rules
+    """The further sources of each rule during the steps. Empty if there are no steps, or if no firewall changes."""
 
 
-class FirewallPlanner:
-    def __init__(self, cluster: Cluster, steps: Sequence[Step]) -> None:
-        compiled, facts, ownership = cluster.compiled, cluster.facts, cluster.ownership
-        self.cluster, self.plan, self.facts = cluster, cluster.plan, facts
-        self.planned = {
-            (host, name): parse_rules(record.settings)
-            for host in self.plan.nodes
-            for name, record in compiled.bundles(host).items()
-            if is_firewall(name)
-        }
-        self.deployed = {
-            (host, name): _deployed_rules(host, name, bundle)
-            for host in facts
-            for name, bundle in facts[host].bundles.items()
-            if is_firewall(name) and host in cluster.reached and (host, name) not in ownership.foreign_bundles
-        }
-        members = {host for group in self.plan.groups for host in group.members}
-        self.unrestricted = members - {host for host, _ in self.planned}
-        """The members for which the cluster file declares no firewall."""
-        reached = {key: rules for key, rules in self.planned.items() if key[0] in facts}
-        self.is_in_transition = any(step.hosts for step in steps) and reached != self.deployed
-        joining = [host for step in steps if step.kind.grows for host in step.hosts]
-        leaving = [host for step in steps if step.kind.shrinks for host in step.hosts]
-        # A host that was down during its removal still has rules that list its own address. The nodes have blocked that
-        # address since, so their rules take precedence.
-        on_nodes = union(*(rules for (host, _), rules in self.deployed.items() if host in self.plan.nodes))
-        self.everywhere = union({**union(*self.deployed.values()), **on_nodes}, *self.planned.values())
-        """Each rule by name, with the sources that it has or will have on any host."""
-        former_hosts = [host for host in leaving if host not in self.plan.nodes]
-        self.shut_out = {host for host in former_hosts if on_nodes and not may_admit(on_nodes, host)}
-        """The leaving hosts that the nodes have already blocked. The temporary rules don't admit them again."""
-        meeting = [host for host in leaving if host not in self.shut_out]
-        # Joining and leaving hosts only connect to each other during the rollout, so no deployed or planned rule may list them all.
-        self.joiners_and_leavers = from_addresses(
-            map(self.plan.address, [*joining, *meeting] if joining and meeting else [])
-        )
-        self.leaving = {*leaving, *ownership.former_hosts} - ownership.aliases
-        # A service that restarts without an owner was either deployed by other means, or its host was reinstalled. The
-        # difference only matters for a first firewall: if other hosts have one, their rules list everyone who connects
-        # during the steps.
-        restarting = [host for step in steps if step.kind.restarts_in_place for host in step.hosts]
-        unowned = [] if self.deployed else [host for host in restarting if leaving or self._may_be_serving(host)]
-        self.in_use = {*(host for host, _ in ownership.own), *unowned, *(step.source for step in steps)}
-        """The hosts that may have connections during the steps."""
-        frameworks = {group.name for group in self.plan.groups if group.framework_name}
-        self.restarting_frameworks = {
-            host for step in steps if step.group in frameworks and step.kind.restarts_in_place for host in step.hosts
-        }
+def staged(cluster: Cluster, steps: Sequence[Step], changes: Sequence[BundleChange]) -> list[BundleChange]:
+    """Replaces the changes of firewalls, and keeps those of other bundles."""
+    hosts = firewall_hosts(cluster, steps)
+    shut_out = _shut_out(hosts)
+    has_steps = any(step.hosts for step in steps)
+    has_change = any(host.planned != host.deployed for host in hosts if host.facts)
+    extra_sources = _extra_sources(hosts, shut_out) if has_steps and has_change else {}
+    transition = _Transition(shut_out, _in_use(hosts, cluster.plan.imported), extra_sources)
 
-    def cut_connections(self, changes: Sequence[BundleChange]) -> Iterator[tuple[str, Finding]]:
-        """Reports the connected clients that a host's new rules don't admit.
-
-        Leaving members are ignored, because they disconnect anyway.
-        """
-        expected = {self.plan.address(host) for host in self.leaving}
-        # A connection to a host that is down stays listed until it times out.
-        expected.update(self.plan.address(host) for host in self.plan.nodes if self.cluster.is_down(host))
-        expected.update(*(self.facts[host].source_addresses for host in self.leaving if host in self.facts))
-        changing = {(each.host, each.bundle) for each in changes}
-        for host, bundle in self.planned:
-            if (host, bundle) in changing:
-                yield from ((host, finding) for finding in self._findings(host, bundle, expected))
-
-    def _findings(self, host: str, bundle: str, expected: Container[str]) -> Iterator[Finding]:
-        facts, rules = self.facts[host], self.planned[host, bundle]
-        if facts.connections is None:
-            problem = "its connections can't be listed, so the firewall may cut off a client"
-            yield _finding("unknown", problem, "check that awk and od work, and that /proc is mounted")
-        elif facts.dynamic_ports is None and dynamic_rules(rules):
-            problem = "its range of dynamic ports can't be read, so the firewall may cut off a client"
-            yield _finding("unknown", problem, "check that /proc/sys/net/ipv4/ip_local_port_range is readable")
-        cut: dict[tuple[str, bool], list[str]] = {}
-        for port, source in facts.connections or ():
-            if port == SSH_PORT or source in expected or self.cluster.is_down(source):
-                continue
-            own = rules_of_port(rules, port)
-            is_cut = not self._admits(host, own, source) if own else self._drops_dynamic(host, bundle, port, source)
-            if is_cut:
-                cut.setdefault((source, not own), []).append(str(port))
-        for (source, is_dynamic), ports in cut.items():
-            problem = f"the firewall would cut off {source}, which is connected to port {listed(ports)}"
-            if is_dynamic:
-                remedy = (
-                    "if another program listens there, add the port to the sysctl net.ipv4.ip_local_reserved_ports, "
-                    "or move the program out of net.ipv4.ip_local_port_range"
-                )
-                yield _finding(source, f"{problem} among the host's dynamic ports", remedy)
-            else:
-                yield _finding(source, problem, "declare that address in a `client`, or disconnect it")
-
-    def _admits(self, host: str, rules: Mapping[str, Rule], source: str) -> bool:
-        """Whether targets/runtime/host/firewall/table.hbs admits the source to the fixed port that has these rules."""
-        if may_admit(rules, source):
-            return True
-        address = self.plan.address(host)
-        own = {ip_address(address)} if from_addresses([address]).sources else set()
-        is_agent = any(group.is_agents and host in group.members for group in self.plan.groups)
-        for bridge, network in self.facts[host].bridges if is_agent else ():
-            # A container counts as its agent, unless the bridge is the host's uplink.
-            if ip_address(source) in network and not any(each in network for each in own):
-                is_executor = bridge != "docker0" and any(name.endswith(AGENT_PORT) for name in rules)
-                return is_executor or (bool(own) and may_admit(rules, address))
-        return False
-
-    def _drops_dynamic(self, host: str, bundle: str, port: int, source: str) -> bool:
-        """Whether the rules for dynamic ports cut off a connection to a port that has no planned rule of its own."""
-        planned, deployed = self.planned[host, bundle], self.deployed.get((host, bundle))
-        rules = dynamic_rules(planned)
-        if not rules or port not in (self.facts[host].dynamic_ports or ()) or may_admit(rules, source):
-            return False
-        # A service is about to leave this port.
-        if deployed is not None:
-            return not rules_of_port(deployed, port)
-        # Without a firewall, the masters and agents connect to a random port of a framework. Its restart gives it a fixed one.
-        mesos = {name: rule for name, rule in planned.items() if name.endswith(LIBPROCESS_PORT)}
-        return not (host in self.restarting_frameworks and may_admit(mesos, source))
-
-    def _may_be_serving(self, host: str) -> bool:
-        connections = self.facts[host].connections if host in self.facts else None
-        return host in self.plan.imported or connections is None or any(port != SSH_PORT for port, _ in connections)
-
-    def staged(self, changes: Sequence[BundleChange]) -> list[BundleChange]:
-        """Replaces the changes of firewalls, and keeps those of other bundles."""
-        own = {(each.host, each.bundle): each for each in changes if is_firewall(each.bundle)}
-        result = [each for each in changes if not is_firewall(each.bundle)]
-        for host, bundle in {**self.planned, **self.deployed}:
-            if host in self.facts:
-                result += self._stages(host, bundle, own.get((host, bundle)))
-        return result
-
-    def _stages(self, host: str, bundle: str, change: BundleChange | None) -> Iterator[BundleChange]:
-        """The early and the late change of one firewall. `change` is None if its files are already as planned."""
-        deployed, planned = self.deployed.get((host, bundle)), self.planned.get((host, bundle))
-        # A member without a firewall in the cluster file may admit everything during the steps, so its old firewall is
-        # removed first.
-        if change and host in self.unrestricted:
-            yield replace(change, is_early=True, blocks_steps=True)
-            return
-        # These hosts get no early change. A first firewall on a host that is in use could cut connections that the steps need.
-        if change and (host in self.shut_out or (deployed is None and host in self.in_use)):
-            yield change
-            return
-        rules = self._during_steps(union(deployed or {}, planned or {}))
-        has_temporary = deployed is not None and self.facts[host].bundles[bundle].temporary_rules is not None
-        text = temporary_file(bundle[len(BUNDLE) :], rules) if rules != planned or has_temporary else ""
-        opening = BundleChange(host, bundle, "open", "", is_early=True, blocks_steps=rules != deployed, rules=text)
-        # An installation or update is delivered early, together with the temporary rules. A removal waits until the end.
-        if change and planned is not None:
-            yield replace(opening, action=change.action)
-        elif opening.blocks_steps:
-            yield opening
-        if change and planned is None:
-            yield change
-        elif text:
-            yield BundleChange(host, bundle, "close", "", rules=text)
-
-    def _during_steps(self, rules: dict[str, Rule]) -> dict[str, Rule]:
-        """Extends a host's rules with the sources that any other host admits.
-
-        A joining host has no deployed rules, and a leaving host has no planned rules, so their own rules would be incomplete.
-        """
-        if not self.is_in_transition:
-            return rules
-        return {
-            name: rule | Rule(sources=self.everywhere[name].sources) | self.joiners_and_leavers
-            for name, rule in rules.items()
-        }
+    own = {(each.host, each.bundle): each for each in changes if is_firewall(each.bundle)}
+    result = [each for each in changes if not is_firewall(each.bundle)]
+    planned = [(host, bundle) for host in hosts for bundle in host.planned if host.facts]
+    dropped = [(host, bundle) for host in hosts for bundle in host.deployed if bundle not in host.planned]
+    for host, bundle in [*planned, *dropped]:
+        result += _stages(host, bundle, own.get((host.name, bundle)), transition)
+    return result
 
 
-def _finding(source: str, problem: str, remedy: str) -> Finding:
-    """Each address has its own code, so that accepting one client doesn't accept another."""
-    code = f"connected:{source}"
-    return Finding(f"{problem} [{code}]", remedy, code, cuts_clients=True)
+def _stages(
+    host: FirewallHost, bundle: str, change: BundleChange | None, transition: _Transition
+) -> Iterator[BundleChange]:
+    """The early and the late change of one firewall. `change` is None if its files are already as planned."""
+    deployed, planned = host.deployed.get(bundle), host.planned.get(bundle)
+    # A member without a firewall in the cluster file may admit everything during the steps, so its old firewall is removed first.
+    if change and host.is_member and not host.planned:
+        yield replace(change, is_early=True, blocks_steps=True)
+        return
+    # These hosts get no early change. A first firewall on a host that is in use could cut connections that the steps need.
+    if change and (host.name in transition.shut_out or (deployed is None and host.name in transition.in_use)):
+        yield change
+        return
+    own = union(deployed or {}, planned or {})
+    rules = {name: rule | transition.extra_sources.get(name, Rule()) for name, rule in own.items()}
+    has_temporary = deployed is not None and host.facts and host.facts.bundles[bundle].temporary_rules is not None
+    text = temporary_file(bundle[len(BUNDLE) :], rules) if rules != planned or has_temporary else ""
+    opening = BundleChange(host.name, bundle, "open", "", is_early=True, blocks_steps=rules != deployed, rules=text)
+    # An installation or update is delivered early, together with the temporary rules. A removal waits until the end.
+    if change and planned is not None:
+        yield replace(opening, action=change.action)
+    elif opening.blocks_steps:
+        yield opening
+    if change and planned is None:
+        yield change
+    elif text:
+        yield BundleChange(host.name, bundle, "close", "", rules=text)
 
 
-def _deployed_rules(host: str, name: str, bundle: DeployedBundle) -> dict[str, Rule]:
-    try:
-        temporary = {} if bundle.temporary_rules is None else json.loads(bundle.temporary_rules)
-        return union(parse_rules(bundle.record.settings if bundle.record else {}), parse_rules(temporary))
-    except ValueError as error:
-        raise RolloutError(
-            f"The firewall rules on {host} are damaged ({error}), so the connections that it admits are unknown. "
-            f"Copy /etc/mesosc/{name[len(BUNDLE) :]}.rollout.nft from another host, or delete it."
-        ) from error
+def _shut_out(hosts: Sequence[FirewallHost]) -> frozenset[str]:
+    on_nodes = _deployed_on([host for host in hosts if host.is_node])
+    removed = [host.name for host in hosts if host.leaves and not host.is_node]
+    return frozenset(name for name in removed if on_nodes and not may_admit(on_nodes, name))
+
+
+def _in_use(hosts: Sequence[FirewallHost], imported: Container[str]) -> frozenset[str]:
+    in_use = {host.name for host in hosts if host.has_service}
+    # A service that restarts without an owner was either deployed by other means, or its host was reinstalled. The difference
+    # only matters for a first firewall: if other hosts have one, their rules list everyone who connects during the steps.
+    if not any(host.deployed for host in hosts):
+        has_leavers = any(host.leaves for host in hosts)
+        restarting = [host for host in hosts if host.restarts]
+        in_use.update(host.name for host in restarting if has_leavers or host.name in imported or _may_serve(host))
+    return frozenset(in_use)
+
+
+def _may_serve(host: FirewallHost) -> bool:
+    connections = host.facts.connections if host.facts else None
+    return connections is None or any(port != SSH_PORT for port, _ in connections)
+
+
+def _extra_sources(hosts: Sequence[FirewallHost], shut_out: frozenset[str]) -> Rules:
+    """The sources that each rule has or will have on any host.
+
+    A joining host has no deployed rules, and a leaving host has no planned rules, so their own rules would be incomplete.
+    """
+    everywhere = union(_in_force(hosts), *(rules for host in hosts for rules in host.planned.values()))
+    joining = [host.address for host in hosts if host.joins]
+    leaving = [host.address for host in hosts if host.leaves and host.name not in shut_out]
+    # Joining and leaving hosts only connect to each other during the rollout, so no deployed or planned rule may list them all.
+    meeting = from_addresses([*joining, *leaving] if joining and leaving else [])
+    return {name: Rule(sources=rule.sources) | meeting for name, rule in everywhere.items()}
+
+
+def _in_force(hosts: Sequence[FirewallHost]) -> Rules:
+    """A host that was down during its removal still has rules that list its own address.
+
+    The nodes have blocked that address since, so their rules take precedence.
+    """
+    return {**_deployed_on(hosts), **_deployed_on([host for host in hosts if host.is_node])}
+
+
+def _deployed_on(hosts: Sequence[FirewallHost]) -> Rules:
+    return union(*(rules for host in hosts for rules in host.deployed.values()))

@@ -121,7 +121,7 @@ class Overlap:
                 return step
             is_in_phase = bool(step.phase)
             is_due = lacks_new_voter if is_in_phase else has_restarts
-            line = extended.line if step.kind.task == "extend" else ""
+            line = extended.line if step.kind.routine == "extend" else ""
             return replace(step, hosts=(self._leaver,) if is_due else (), record=line, shut_out=shut_out)
 
         return [step if step.kind.shrinks else with_leaver(step) for step in steps]

@@ -68,7 +68,7 @@ class Backup:
 
 @dataclass(frozen=True)
 class RestartProgress:
-    """The progress of `mesosc restart` on a host; see run/restart_progress.py."""
+    """The progress of `mesosc restart` on a host; see maintenance/restart.py."""
 
     key: str = ""
     id: int = 0
@@ -206,7 +206,7 @@ class Facts:
     bridges: tuple[tuple[str, IPv4Network], ...] = ()
     """The name and the network of each bridge for containers."""
 
-    # Added after parsing, by further commands in run/host.py or by comparing the hosts.
+    # Added after parsing, by further commands in stages/read_host.py or by comparing the hosts.
 
     drift: tuple[FileDrift, ...] = ()
     """How the files of the drifted services and bundles differ."""

@@ -1,4 +1,4 @@
-"""The kinds of steps: the task of each, how to detect that it is done, and its effect on the services.
+"""The kinds of steps: what a host does in each, how to detect that it is done, and its effect on the services.
 
 src/operations/plan/steps/step-kinds.ts defines the same kinds for the planner.
 """
@@ -11,7 +11,7 @@ from typing import Literal
 from .types_generated import PlannedStepAction
 
 Action = Literal[PlannedStepAction, "rollback", "cycle", "halt", "resume", "update", "repair", "remove"]
-TaskName = Literal[
+Routine = Literal[
     "change", "take_over", "pause", "stop", "extend", "step_down", "back_up", "maintain", "update_bundles"
 ]
 Evidence = Literal["deployed", "removed", "backed_up", "later_steps"]
@@ -21,8 +21,8 @@ Evidence = Literal["deployed", "removed", "backed_up", "later_steps"]
 class Kind:
     verb: str
     past: str
-    task: TaskName
-    """What each host runs; see step_tasks.py, bundle_tasks.py and maintenance/actions.py."""
+    routine: Routine
+    """What each host runs; see `_disrupt` in steps/actions.py."""
     done_when: Evidence = "deployed"
     """How a later run detects that a host has taken the step.
 

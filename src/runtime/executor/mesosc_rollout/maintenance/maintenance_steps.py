@@ -1,6 +1,6 @@
 """Determines the steps of `mesosc restart`, `stop` and `start`, and the consents that they require.
 
-For a healthy ensemble of z1, z2 and z3, `determine_steps` stores these steps in `run.remaining_steps`, and a line for each in the
+For a healthy ensemble of z1, z2 and z3, `determine_work` returns these steps, and a line for each in the
 review, which is the list that the operator approves:
 
     restart       "cycle" on z1, z2 and z3   "zookeeper: restart z1, z2 and z3; one at a time, leader last"
@@ -12,7 +12,6 @@ review, which is the list that the operator approves:
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import datetime, timezone
@@ -21,59 +20,69 @@ from ..base.advice import start_command, suggested_flag
 from ..base.errors import RolloutError
 from ..base.wording import listed
 from ..cluster import reachability
+from ..cluster.cluster import Cluster
 from ..facts.probe_result import NOT_RUNNING
 from ..inputs.history_entry import MAINTENANCE
 from ..inputs.kinds import Action
 from ..inputs.plan import EMPTY_STEP, Group, Step
-from ..inputs.types_generated import Consent
-from ..run import diverged, master_connections, restart_progress, review, stopped
-from ..run.preflight import Preflight
-from ..run.run import Run
-from ..stages.find_steps import rollout_of
+from ..inputs.types_generated import Consent, Maintenance
+from ..stages.decide import work_of
 from ..steps.forecast import first_refusal
+from ..work import diverged, master_connections, review, stopped
+from ..work.preflight import Preflight
+from ..work.progress import Progress
+from ..work.request import Request, Selection
+from ..work.survey import Survey
+from ..work.work import Entry, Work
 from . import stalled_logs
+from .job import USE_REBOOT, Job, may_reboot
+from .restart import Restart, find_restart
 
 DEPLOY_FIRST = "[[rollout]], or use the cluster file that is deployed."
-USE_REBOOT = "remove the reboot from the command, and add --reboot, which waits until each host has returned."
 EMPTY_LAST_STEP = EMPTY_STEP
 """Without it, the last hosts would get a rollout's final health check, which requires every service to be healthy."""
 
 
-def determine_steps(run: Run) -> None:
-    found = _MaintenancePlanner(run)
+def determine_work(cluster: Cluster, request: Request, survey: Survey) -> tuple[Work, Job]:
+    asked = request.maintenance
+    if asked is None:
+        raise TypeError("The request is not for a maintenance.")
+    restart = find_restart(cluster, asked, int(survey.time))
+    found = _MaintenancePlanner(cluster, survey.selection, asked, restart)
     found.plan()
-    rollout = rollout_of(run, [*found.steps, EMPTY_LAST_STEP], found.warnings, ())
-    run.remaining_steps.put(rollout)
-    review.record(run, found.entries)
-    drop_unrelated_findings(run, rollout.selected)
-    run.remaining_steps.put(replace(rollout, refusal=tuple(Preflight(run, rollout).refusal() or _forecast(run))))
+    work = work_of(cluster, request, survey, [*found.steps, EMPTY_LAST_STEP], found.warnings, ())
+    work = review.with_entries(cluster, work, found.entries)
+    drop_unrelated_findings(cluster, work.steps, survey.selection.nodes)
+    refusal = Preflight(cluster, work).refusal() or (
+        _forecast(cluster, work, restart, survey.time) if request.is_review else []
+    )
+    job = Job(asked["command"], asked["run"], asked["reboots"], asked["reason"], restart, found.parts)
+    return replace(work, refusal=tuple(refusal)), job
 
 
-def drop_unrelated_findings(run: Run, hosts: Sequence[str]) -> None:
+def drop_unrelated_findings(cluster: Cluster, steps: Sequence[Step], hosts: Sequence[str]) -> None:
     """Drops the preflight findings of hosts that start no service, or start one with files that differ from the cluster file.
 
     Preflight tests the requirements of the cluster file, which don't apply to those hosts.
     """
-    starting = {host for step in run.rollout.steps if step.kind.starts for host in step.hosts}
+    starting = {host for step in steps if step.kind.starts for host in step.hosts}
     for host in hosts:
-        results, facts = run.preflight.get(host), run.cluster.facts_of(host)
+        results, facts = cluster.preflight.get(host), cluster.facts_of(host)
         if results and (host not in starting or not {"new", "changed"}.isdisjoint(facts.files.values())):
-            run.preflight.put(replace(results, findings=()), host)
+            cluster.preflight[host] = replace(results, findings=())
 
 
-def may_reboot(run: Run) -> bool:
-    return bool(re.search(r"\b(reboot|shutdown|kexec|init 6)(?![\w-])", run.maintenance["run"]))
-
-
-def _forecast(run: Run) -> list[str]:
+def _forecast(cluster: Cluster, work: Work, restart: Restart, now: float) -> list[str]:
     """The gate's refusal of the first step, for a review.
 
     Skipped if a host has rebooted in an earlier run: that host goes first, and is only verified, without passing the gate.
     """
-    first = {index: step for index, step in enumerate(run.rollout.steps) if step.number == 1}
-    if not run.scope.is_review or any(restart_progress.has_rebooted(run, host) for host in run.plan.nodes):
+    first = {index: step for index, step in enumerate(work.steps) if step.number == 1}
+    if any(restart.has_rebooted(cluster.facts_of(host)) for host in cluster.plan.nodes):
         return []
-    return list(filter(None, (first_refusal(run, index, step.hosts) for index, step in first.items())))[:1]
+    return list(
+        filter(None, (first_refusal(cluster, Progress(work), index, step.hosts, now) for index, step in first.items()))
+    )[:1]
 
 
 class _MaintenancePlanner:
@@ -82,24 +91,25 @@ class _MaintenancePlanner:
     Each entry of the review has a step for each group that it disrupts, and `Step.number` is the entry's number.
     """
 
-    def __init__(self, run: Run) -> None:
-        self.run, self.request = run, run.maintenance
-        self.cluster, self.facts = run.cluster, run.cluster.facts
-        self.progress = restart_progress.inspect(run)
-        self.groups = [each for each in run.plan.groups if each.name in self.request["groups"]]
-        self.nodes = set(self.request["nodes"])
+    def __init__(self, cluster: Cluster, selection: Selection, asked: Maintenance, restart: Restart) -> None:
+        self.cluster, self.selection, self.asked, self.restart = cluster, selection, asked, restart
+        self.facts = cluster.facts
+        self.parts: dict[tuple[str, str], str] = {}
+        """See `Job.parts`."""
+        self.groups = [each for each in cluster.plan.groups if each.name in self.asked["groups"]]
+        self.nodes = set(self.asked["nodes"])
         self.steps: list[Step] = []
-        self.entries: list[review.Entry] = []
+        self.entries: list[Entry] = []
         self.warnings: list[str] = []
-        self.serving = {each.name: set(run.cluster.serving(each.service, each.members)) for each in run.plan.groups}
+        self.serving = {each.name: set(cluster.serving(each.service, each.members)) for each in cluster.plan.groups}
         """The members that are known to serve after the steps so far."""
 
     def plan(self) -> None:
         self._require_reachable()
-        if self.request["command"] == "stop":
+        if self.asked["command"] == "stop":
             for group in reversed(self.groups):
                 self._stop(group)
-        elif self.request["command"] == "start":
+        elif self.asked["command"] == "start":
             for group in self.groups:
                 self._start(group)
         else:
@@ -112,7 +122,7 @@ class _MaintenancePlanner:
         if not hosts:
             return
         self._require_deployed(group, hosts)
-        diverged.note_parts(self.run, group)
+        self.parts.update(diverged.parts_of(self.cluster, group))
         if old := [host for host in hosts if self._is_from_older_version(host, group)]:
             raise RolloutError(
                 f"An older mesosc has deployed {listed(old)}, and its scripts would start {group.service} again. "
@@ -120,7 +130,9 @@ class _MaintenancePlanner:
             )
         remaining = self.serving[group.name] = self.serving[group.name].difference(hosts)
         if group.is_masters:
-            remaining.difference_update(reachability.cut_off(remaining, master_connections.failures(self.run)))
+            remaining.difference_update(
+                reachability.cut_off(remaining, master_connections.failures(self.cluster.connections))
+            )
         text, step, reasons = f"{group.service}: stop {listed(hosts)}", self._step("halt", group, hosts), []
         if self._has_quorum(group):
             step = replace(step, needs_of=tuple(host for host in step.needs_of if host not in hosts))
@@ -131,11 +143,11 @@ class _MaintenancePlanner:
             if group.weights:
                 rest = ": the weights of the other healthy voters are no quorum"
             reasons.append(f"{group.service} is unavailable without {listed(hosts)}{rest}")
-            halted = [host for host in stopped.members(self.run, group) if host not in self.nodes]
+            halted = [host for host in stopped.members(self.cluster, group) if host not in self.nodes]
             # A stopped voter that starts can replace its data with that of a diverged leader.
-            if halted and not diverged.before_steps(self.run, group):
+            if halted and not diverged.before_steps(self.cluster, group):
                 advice = f"Consider running {start_command(group.service, halted)} first."
-                self.warnings.append(" ".join([*stopped.describe(self.run, group.service, halted), advice]))
+                self.warnings.append(" ".join([*stopped.describe(self.cluster, group.service, halted), advice]))
         if not self._can_serve(group):
             # With "later", the step doesn't end healthy, so no health check follows it.
             step = replace(step, wait="later")
@@ -161,20 +173,23 @@ class _MaintenancePlanner:
         if hosts and not self._can_serve(group):
             step = replace(step, wait="later")
             self.warnings.append(f"{group.service} can't serve until more of the cluster has started.")
-        details = stopped.describe(self.run, group.service, hosts)
-        losses = diverged.consents_to_start(self.run, group, hosts)
+        details = stopped.describe(self.cluster, group.service, hosts)
+        losses = diverged.consents_to_start(self.cluster, group, hosts)
         self._add("start", f"{group.service}: start {listed(hosts)}", [step], (), details, losses)
 
     def _restart(self) -> None:
-        is_for_hosts = bool(self.request["run"]) or self.request["reboots"]
+        is_for_hosts = bool(self.asked["run"]) or self.asked["reboots"]
         selected = {host for group in self.groups for host in self._selected(group)}
         steps, finished = [], []
-        for group in self.run.plan.groups if is_for_hosts else self.groups:
-            service, skipped = group.service, [each for each in stopped.members(self.run, group) if each in selected]
-            self.warnings += stopped.skip_warnings(self.run, service, skipped)
+        for group in self.cluster.plan.groups if is_for_hosts else self.groups:
+            service, skipped = (
+                group.service,
+                [each for each in stopped.members(self.cluster, group) if each in selected],
+            )
+            self.warnings += stopped.skip_warnings(self.cluster, service, skipped)
             hosts = []
             for host in [host for host in group.members if host in selected and host not in skipped]:
-                if self.progress.on_host(self.facts[host], "" if is_for_hosts else service).phase != "done":
+                if self.restart.on_host(self.facts[host], "" if is_for_hosts else service).phase != "done":
                     hosts.append(host)
                 else:
                     finished.append(host if is_for_hosts else f"{service} on {host}")
@@ -184,26 +199,26 @@ class _MaintenancePlanner:
         if not steps and not finished:
             raise RolloutError("\n".join(["None of the selected services can be restarted.", *self.warnings]))
         self._require_harmless(steps)
-        if may_reboot(self.run):
+        if may_reboot(self.asked["run"]):
             self._require_no_own_reboot(_hosts_of(steps))
         if is_for_hosts:
             self._maintain_hosts(steps)
         for step in () if is_for_hosts else steps:
             text = f"{step.service}: restart {listed(step.hosts)}{self._order([step])}"
             self._add("restart", text, [step], self._downtimes([step]))
-        if self.progress.is_resumed:
+        if self.restart.is_resumed:
             # The ID of a restart is the time at which it began.
-            began = _format_time(self.progress.id)
+            began = _format_time(self.restart.id)
             skips = f", and skips {listed(dict.fromkeys(finished))}" if finished else ""
             self.warnings.append(f"This resumes the restart of {began}{skips}. To start over, add --fresh.")
-        elif self.progress.superseded:
+        elif self.restart.superseded:
             self.warnings.append(
-                f"The restart of {_format_time(self.progress.superseded)} is unfinished. "
+                f"The restart of {_format_time(self.restart.superseded)} is unfinished. "
                 "It had different arguments, so this restart doesn't resume it."
             )
         if finished and not steps:
             text = "records: mark the restart as finished"
-            self.entries.append(review.Entry("record", "records", tuple(sorted(selected)), text))
+            self.entries.append(Entry("record", "records", tuple(sorted(selected)), text))
 
     def _require_no_own_reboot(self, hosts: Sequence[str]) -> None:
         """Refuses a command that has rebooted its host.
@@ -211,13 +226,13 @@ class _MaintenancePlanner:
         Such a command never returns a result, so each attempt would reboot the same host.
         """
         self.warnings.append(f"If the command reboots the host, {USE_REBOOT}")
-        for host in [host for host in hosts if restart_progress.has_rebooted(self.run, host, "running")]:
+        for host in [host for host in hosts if self.restart.has_rebooted(self.facts[host], "running")]:
             raise RolloutError(f"{host} has rebooted while the command ran.", next_step=USE_REBOOT)
 
     def _maintain_hosts(self, steps: Sequence[Step]) -> None:
         """Plans the maintenance of whole hosts. The hosts that only have agents come last, in batches."""
-        command, reboots = self.request["run"], self.request["reboots"]
-        single = {host for step in steps if not self.run.plan.group(step.group).is_batched for host in step.hosts}
+        command, reboots = self.asked["run"], self.asked["reboots"]
+        single = {host for step in steps if not self.cluster.plan.group(step.group).is_batched for host in step.hosts}
         for is_single in (True, False):
             own = [replace(each, hosts=tuple(h for h in each.hosts if (h in single) == is_single)) for each in steps]
             own = [each for each in own if each.hosts]
@@ -226,7 +241,7 @@ class _MaintenancePlanner:
             actions += ["run the command"] if command else []
             actions.append("reboot" if reboots else "restart the services")
             details = [f"runs as root: {command}"] if command else []
-            rebooted = [host for host in hosts if restart_progress.has_rebooted(self.run, host)]
+            rebooted = [host for host in hosts if self.restart.has_rebooted(self.facts[host])]
             details += [f"{host} has rebooted, and is only verified" for host in rebooted]
             text = f"{listed(hosts)}: {', '.join(actions)}{self._order(own)}"
             reasons = [*self._downtimes(own), *self._unknown_services(hosts)]
@@ -239,9 +254,9 @@ class _MaintenancePlanner:
         that returns without its data.
         """
         losses = []
-        for host in [host for host in hosts if not restart_progress.has_rebooted(self.run, host)]:
+        for host in [host for host in hosts if not self.restart.has_rebooted(self.facts[host])]:
             for service, state, description in self.facts[host].volatile_data:
-                groups = [each for each in self.run.plan.groups if each.service == service]
+                groups = [each for each in self.cluster.plan.groups if each.service == service]
                 group = next((each for each in groups if host in each.members), None)
                 effect = "erases" if state == "volatile" else "may erase"
                 reason = f"A reboot of {host} {effect} the data of {service} in {description}."
@@ -257,7 +272,7 @@ class _MaintenancePlanner:
         Before a host stops, `needs_count` other hosts from `needs_of` must be healthy: 2 for an ensemble of three, and none for
         agents. `settles` gives them time to finish an election.
         """
-        halted = stopped.members(self.run, group)
+        halted = stopped.members(self.cluster, group)
         running = [] if group.is_batched else [host for host in group.members if host not in halted]
         peers = group.voters or tuple(running)
         count = max(0, min(group.majority, len(peers) - 1))
@@ -278,17 +293,24 @@ class _MaintenancePlanner:
         if not (hosts := _hosts_of(steps)):
             return
         subject = "host" if action in ("run", "reboot") else steps[0].service
-        losses = [*losses, *(each for step in steps for each in diverged.consents(self.run, steps, step))]
+        spreading = [
+            (step.group, each)
+            for step in steps
+            for each in diverged.consents(self.cluster, self.selection, steps, step)
+        ]
+        losses = [*losses, *(each for _, each in spreading)]
         consents = (*(Consent(kind="downtime", reason=reason) for reason in downtimes), *losses)
         details = (*details, *filter(None, map(self._interruption, steps)))
-        details = (*details, *(line for step in steps for line in stalled_logs.describe(self.run, step)))
-        self.entries.append(review.Entry(action, subject, hosts, text, details, consents))
+        details = (*details, *(line for step in steps for line in stalled_logs.describe(self.cluster, step)))
+        self.entries.append(
+            Entry(action, subject, hosts, text, details, consents, diverged_groups=tuple(dict(spreading)))
+        )
         self.steps += [replace(step, text=text, number=len(self.entries)) for step in steps]
         self.warnings += [warning for step in steps if step.kind.starts for warning in self._outdated(step)]
 
     def _interruption(self, step: Step) -> str:
         """The services that the step interrupts, as `mesosc apply` announces them for the same action."""
-        group = self.run.plan.group(step.group)
+        group = self.cluster.plan.group(step.group)
         leaders = {host for host in group.members if self.cluster.probe_result(host, step.service).is_leader}
         verb, services = "interrupts", group.interrupts
         if step.needs_count < group.majority:
@@ -304,7 +326,7 @@ class _MaintenancePlanner:
     def _order(self, steps: Sequence[Step]) -> str:
         if len(_hosts_of(steps)) < 2:
             return ""
-        is_batched = all(self.run.plan.group(step.group).is_batched for step in steps)
+        is_batched = all(self.cluster.plan.group(step.group).is_batched for step in steps)
         if is_batched:
             return "; a canary, then batches"
         return "; one at a time, leader last" if len(steps) == 1 else "; one at a time, with the fewest elections"
@@ -312,7 +334,7 @@ class _MaintenancePlanner:
     def _downtimes(self, steps: Sequence[Step]) -> list[str]:
         reasons = []
         for step in steps:
-            group = self.run.plan.group(step.group)
+            group = self.cluster.plan.group(step.group)
             hosts = [host for host in step.hosts if host in step.needs_of]
             if hosts and step.needs_count < group.majority:
                 reasons.append(
@@ -327,7 +349,7 @@ class _MaintenancePlanner:
             f"{host} also runs {service}, which isn't in this cluster file, so the effect on its cluster is unknown"
             for host in hosts
             for service in self.facts[host].owners
-            if self.run.compiled.record(host, service) is None
+            if self.cluster.compiled.record(host, service) is None
         ]
 
     def _outdated(self, step: Step) -> Iterator[str]:
@@ -343,7 +365,7 @@ class _MaintenancePlanner:
             )
 
     def _require_reachable(self) -> None:
-        plan = self.run.plan
+        plan = self.cluster.plan
         members = {host for group in self.groups for host in group.members} & self.nodes
         missing = [host for host in plan.nodes if host in members and host not in self.facts]
         if hosts := [host for host in missing if not self.cluster.is_down(host)]:
@@ -355,7 +377,7 @@ class _MaintenancePlanner:
 
     def _require_deployed(self, group: Group, hosts: Sequence[str]) -> None:
         """Refuses a group whose deployed voters differ from the cluster file, because the gate counts the voters in the cluster file."""
-        plan, service = self.run.plan, group.service
+        plan, service = self.cluster.plan, group.service
         needed = [host for host in dict.fromkeys([*hosts, *group.voters]) if host in self.facts]
         if undeployed := [host for host in needed if not self._is_complete(host, group)]:
             raise RolloutError(
@@ -373,9 +395,9 @@ class _MaintenancePlanner:
             )
 
     def _require_harmless(self, steps: Sequence[Step]) -> None:
-        groups = [self.run.plan.group(step.group) for step in steps if not step.drains]
+        groups = [self.cluster.plan.group(step.group) for step in steps if not step.drains]
         problems = dict.fromkeys(problem for group in groups for problem in group.restart_problems)
-        if problems and not self.run.options.flag("unsafe"):
+        if problems and not self.cluster.options.flag("unsafe"):
             raise RolloutError(f"{' '.join(problems)} To continue anyway, add {suggested_flag('unsafe')}")
 
     def _selected(self, group: Group) -> list[str]:
@@ -411,7 +433,7 @@ class _MaintenancePlanner:
         A group without voters needs one member, and tasks can move to the agents of any group.
         """
         if group.is_agents:
-            return any(self.serving[each.name] for each in self.run.plan.groups if each.is_agents)
+            return any(self.serving[each.name] for each in self.cluster.plan.groups if each.is_agents)
         serving = self.serving[group.name]
         return group.quorum.is_met_by(serving) if group.voters else not serving.isdisjoint(group.members)
 
@@ -420,8 +442,8 @@ class _MaintenancePlanner:
 
         Mesos depends on its masters and on ZooKeeper, which may be external.
         """
-        masters = self.run.plan.masters
-        ensembles = self.run.plan.ensembles
+        masters = self.cluster.plan.masters
+        ensembles = self.cluster.plan.ensembles
         has_zookeeper = not ensembles or any(map(self._has_quorum, ensembles))
         has_masters = not masters.members or self._has_quorum(masters)
         return self._has_quorum(group) and (group in ensembles or (has_zookeeper and has_masters))

@@ -6,36 +6,20 @@ It has deployed nothing, so neither the hosts' records nor the state file change
 
 from __future__ import annotations
 
-from contextlib import suppress
-
 from ..base.advice import start_command
-from ..base.errors import RolloutError, UnreachableError
 from ..base.wording import listed
-from ..run import diverged, restart_progress, review
-from ..run.run import Run, RunTable
-from ..run.task import Task
-from ..stages.summary import Summary, elapsed_seconds, failure_lines
-
-_closed: RunTable[bool] = RunTable("closed")
-"""Whether at least one host has recorded the end of the restart."""
-
-
-def close(task: Task) -> list[str]:
-    """Records on the host that a complete restart has ended, so that the next one begins anew instead of resuming.
-
-    The result is the arguments for releasing the lock. There are none, because only a deployment updates the list of hosts.
-    """
-    run = task.run
-    if _ends_restart(run):
-        with suppress(UnreachableError):
-            variables = restart_progress.variables(run)
-            # The command belongs to no service, so the first argument is empty.
-            if task.host.call("", "note_progress", "closed", variables=variables).status == 0:
-                _closed(run).put(True)
-    return []
+from ..cluster.cluster import Cluster
+from ..inputs.plan import Plan
+from ..stages.accounts import elapsed_seconds, failure_lines
+from ..stages.operation import Account
+from ..stages.release import Release
+from ..work.notes import Notes
+from ..work.progress import Progress
+from ..work.work import Work
+from .job import Job
 
 
-def describe(run: Run) -> Summary:
+def describe(cluster: Cluster, progress: Progress, notes: Notes, release: Release, job: Job) -> Account:
     """The summary. For a restart that was interrupted after z1, its lines are:
 
         The restart was interrupted after 42 s.
@@ -45,54 +29,57 @@ def describe(run: Run) -> Summary:
 
     The second line is also in `repeated`, because the progress output has already shown it.
     """
-    command = run.maintenance["command"]
-    if run.scope.is_review:
-        return Summary([] if review.entries(run) else [f"Nothing to {command}."])
-    # One host's record is enough, so this is only checked after all hosts have tried `close`.
-    if _ends_restart(run) and not _closed(run).get():
-        problem = "No host could record the end of the restart, so the next one would skip them. [[Again]]."
-        run.fail("", RolloutError(problem), None)
-    if run.has_failed:
+    command = job.command
+    if progress.failures:
         outcome, advice = "has failed after", []
-    elif run.interrupted.get():
+    elif progress.is_interrupted:
         outcome, advice = "was interrupted after", ["To resume, [[again]]."]
     else:
         stays_down = "Stopped services stay down, also after a reboot, until you run `mesosc start`."
-        if any(diverged.marker_lines(run, host, step.service) for step in run.rollout.steps for host in step.hosts):
+        if any(job.parts.get((host, step.service)) for step in progress.steps for host in step.hosts):
             stays_down = "The servers have different data. Before you start one, run `mesosc status --ssh`."
         outcome, advice = "has finished in", [stays_down] if command == "stop" else []
-    title = f"The {command} {outcome} {elapsed_seconds(run)} s."
-    done, todo = _progress_lines(run)
-    lines = [title, *failure_lines(run), *done, *todo, *_drained_lines(run), *advice]
-    return Summary(lines, _after_failed_stop(run) if command == "stop" and run.has_failed else "", repeated=done)
+    title = f"The {command} {outcome} {elapsed_seconds(progress, release)} s."
+    done, todo = _progress_lines(progress)
+    lines = [
+        title,
+        *failure_lines(cluster, progress, notes),
+        *done,
+        *todo,
+        *_drained_lines(progress.work, release),
+        *advice,
+    ]
+    return Account(
+        lines,
+        _after_failed_stop(cluster.plan, progress, release) if command == "stop" and progress.failures else "",
+        repeated=done,
+    )
 
 
-def _after_failed_stop(run: Run) -> str:
+def _after_failed_stop(plan: Plan, progress: Progress, release: Release) -> str:
     """The advice to start what this run has stopped, in the order of its dependencies. Empty if it has stopped nothing."""
     commands = []
-    for group in run.plan.groups:
-        steps = {index: step for index, step in enumerate(run.rollout.steps) if step.group == group.name}
-        hosts = [host for index, step in steps.items() for host in step.hosts if _has_stopped(run, index, host)]
+    for group in plan.groups:
+        steps = {index: step for index, step in enumerate(progress.steps) if step.group == group.name}
+        hosts = [
+            host for index, step in steps.items() for host in step.hosts if _has_stopped(progress, release, index, host)
+        ]
         if hosts:
             commands.append(start_command(group.service, hosts))
     return f"to undo the stop, run {', then '.join(commands)}." if commands else ""
 
 
-def _has_stopped(run: Run, index: int, host: str) -> bool:
+def _has_stopped(progress: Progress, release: Release, index: int, host: str) -> bool:
     """A command that has failed or lost its connection may have taken the service out of service all the same."""
-    probe = (run.final_health.get(host) or {}).get(run.step(index).service)
-    return run.done(index).get(host) is not None or bool(probe and probe.stopped_by)
+    probe = release.probe_result(host, progress.step(index).service)
+    return progress.has_taken(index, host) or bool(probe and probe.stopped_by)
 
 
-def _ends_restart(run: Run) -> bool:
-    return run.maintenance["command"] == "restart" and not run.has_failed and not run.interrupted.get()
-
-
-def _progress_lines(run: Run) -> tuple[list[str], list[str]]:
+def _progress_lines(progress: Progress) -> tuple[list[str], list[str]]:
     lines, todo = [], []
-    for number, entry in enumerate(review.entries(run), 1):
-        steps = {index: step for index, step in enumerate(run.rollout.steps) if step.number == number}
-        remaining = dict.fromkeys(host for index in steps for host in run.remaining(index))
+    for number, entry in enumerate(progress.work.entries, 1):
+        steps = {index: step for index, step in enumerate(progress.steps) if step.number == number}
+        remaining = dict.fromkeys(host for index in steps for host in progress.remaining(index))
         done = dict.fromkeys(host for step in steps.values() for host in step.hosts if host not in remaining)
         if done:
             verb = {"reboot": "Rebooted", "run": "Ran the command, and restarted the services on"}.get(entry.action)
@@ -103,14 +90,14 @@ def _progress_lines(run: Run) -> tuple[list[str], list[str]]:
     return lines, todo
 
 
-def _drained_lines(run: Run) -> list[str]:
+def _drained_lines(work: Work, release: Release) -> list[str]:
     """Names the agents that a restart with --run or --reboot has drained and shut down, but hasn't started again.
 
     `mesosc stop` drains agents too, but its steps start nothing, and the agents are meant to stay down.
     """
     lines = []
-    for step in [step for step in run.rollout.steps if step.drains and step.kind.starts]:
-        probe_results = {host: (run.final_health.get(host) or {}).get(step.service) for host in step.hosts}
+    for step in [step for step in work.steps if step.drains and step.kind.starts]:
+        probe_results = {host: release.probe_result(host, step.service) for host in step.hosts}
         if hosts := [host for host, each in probe_results.items() if each and each.status == "stopped"]:
             start = start_command(step.service, hosts)
             lines.append(f"{step.service} on {listed(hosts)} stays down until you resume, or run {start}.")

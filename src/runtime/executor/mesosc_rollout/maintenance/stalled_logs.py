@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from ..base.wording import listed
+from ..cluster.cluster import Cluster
 from ..inputs.plan import Step
-from ..run.run import Run
 
 UNCHECKED_REASONS = {
     "local-sessions": "with `localSessionsEnabled`, the health check writes nothing",
@@ -16,13 +16,13 @@ UNCHECKED_REASONS = {
 """By the word that `report_log` in host/rollout/stalled-log.sh prints."""
 
 
-def describe(run: Run, step: Step) -> Iterator[str]:
+def describe(cluster: Cluster, step: Step) -> Iterator[str]:
     """For `stop z1`, if its disk hangs: "z1 has a stalled transaction log: if it is the leader, writes can pause …"."""
-    group = run.plan.group(step.group)
+    group = cluster.plan.group(step.group)
     # A step that needs no other voter ends the service anyway, or only starts it.
     if not step.needs_count:
         return
-    probe_results = {host: run.cluster.probe_result(host, step.service) for host in group.voters}
+    probe_results = {host: cluster.probe_result(host, step.service) for host in group.voters}
     for host in step.hosts:
         if host in probe_results and probe_results[host].is_log_stalled:
             yield (

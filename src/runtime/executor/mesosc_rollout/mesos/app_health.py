@@ -1,8 +1,7 @@
 """Asks each Marathon of the cluster file whether the apps that a drain has evicted are healthy again.
 
 A drain kills the tasks on an agent, and evictions.py records their apps. Only Marathon's own hosts have its credentials, so
-`calls` lists those hosts, and `await_apps` runs on them and stores an answer. The task that then queries the masters
-(steps/relocation.py) reads it with `take_answers`.
+`ask` runs on those `hosts`. steps/relocation.py then compares the answers with the master state.
 
 Without an answer, `NoApps` has a reason that completes this warning: "It is unknown whether marathon considers web healthy after
 the drain, because …". In it, `[[variable unchecked]]` is a placeholder for the operator's flag that skips a service's checks.
@@ -10,18 +9,17 @@ the drain, because …". In it, `[[variable unchecked]]` is a placeholder for th
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from ..base.store import Table
+from ..cluster.cluster import Cluster
 from ..facts.marathon import Apps, NoApps
 from ..facts.master_state import MasterState, matches_name
+from ..hosts.host import Host
 from ..inputs.plan import Group
-from ..run.run import Run
-from ..run.task import Call, Task
-from .evictions import App, recorded, required_before_drain
+from .evictions import App, required_before_drain
 from .jobs import groups_of
-from .replacements import Wait, shortfall_of
+from .replacements import Patience, Wait, shortfall_of
 
 
 @dataclass(frozen=True)
@@ -60,41 +58,48 @@ class MarathonAnswers:
         return replace(master_state, tasks=tuple(tasks))
 
 
-def calls(run: Run, name: str) -> list[Call]:
-    """A call of the task `name` for each reachable host of a Marathon, such as `[Call("await_apps", "m1")]`.
+def hosts(cluster: Cluster) -> list[str]:
+    """The reachable hosts of all Marathons, the healthy ones first."""
+    found = []
+    for group in _marathons(cluster):
+        reached = [host for host in group.members if host in cluster.reached]
+        found += [*cluster.serving(group.service, reached), *reached]
+    return list(dict.fromkeys(found))
 
-    Every instance forwards requests to its leader, so the first answer is enough, and later calls do nothing. Healthy hosts
-    go first.
+
+def ask(
+    marathons: Sequence[Host], cluster: Cluster, evicted: Sequence[App], patience: Patience, agents: Collection[str]
+) -> MarathonAnswers:
+    """Waits until the evicted apps are healthy, and until the tasks on the next `agents` have been checked.
+
+    A new leader of Marathon starts without any results of health checks. Every instance forwards requests to its leader, so the
+    first answer for each Marathon is enough.
     """
-    hosts = []
-    for group in _marathons(run):
-        reached = [host for host in group.members if host in run.cluster.reached]
-        hosts += [*run.cluster.serving(group.service, reached), *reached]
-    return [Call(name, host) for host in dict.fromkeys(hosts)]
+    unchecked = NoApps("[[variable unchecked]] lists it")
+    found: dict[str, Answer | NoApps] = {
+        each.framework_name: unchecked for each in groups_of("marathon", cluster.plan.groups)
+    }
+    found.update({each.framework_name: NoApps("none of its hosts can be reached") for each in _marathons(cluster)})
+    for host in marathons:
+        for group in _marathons(cluster):
+            if host.name in group.members and not isinstance(found[group.framework_name], Answer):
+                found[group.framework_name] = _await_group(host, group, evicted, Wait(host, patience), agents)
+    return MarathonAnswers(found)
 
 
-def await_apps(task: Task, wait: Wait, agents: Collection[str]) -> None:
-    """Waits until the evicted apps are healthy, and until the tasks on the next agents have been checked.
-
-    A new leader of Marathon starts without any results of health checks.
-    """
-    for group in _marathons(task.run):
-        if task.host.name in group.members and not isinstance(_answers(task.run).get(group.framework_name), Answer):
-            # A `Wait` tracks the tasks that it has seen, so each Marathon gets its own copy.
-            _answers(task.run).put(_await_group(task, group, replace(wait), agents), group.framework_name)
-
-
-def _await_group(task: Task, group: Group, wait: Wait, agents: Collection[str]) -> Answer | NoApps:
+def _await_group(
+    host: Host, group: Group, evicted: Sequence[App], wait: Wait, agents: Collection[str]
+) -> Answer | NoApps:
     """Polls one Marathon until no app lacks tasks, and each task on `agents` has a health check result, or until `wait` expires.
 
     `agents` has the IDs of the agents that are drained next. The result is Marathon's last answer, even if tasks are missing.
     """
     apps: Apps | NoApps = NoApps("")
-    own = [each for each in recorded(task.run) if matches_name(each.framework, group.framework_name)]
+    own = [each for each in evicted if matches_name(each.framework, group.framework_name)]
     # Marathon's own list of tasks doesn't name the framework.
     own = [replace(each, framework="") for each in own]
     for _ in wait.polls():
-        apps = task.host.apps(group.service)
+        apps = host.apps(group.service)
         if isinstance(apps, NoApps):
             if apps.may_recover:
                 continue
@@ -113,25 +118,9 @@ def _await_group(task: Task, group: Group, wait: Wait, agents: Collection[str]) 
     return apps if isinstance(apps, NoApps) else Answer(apps, frozenset(wait.stable_ids))
 
 
-def take_answers(run: Run) -> MarathonAnswers:
-    """Each answer is used once, because the next drain outdates it."""
-    unchecked = NoApps("[[variable unchecked]] lists it")
-    found: dict[str, Answer | NoApps] = {
-        each.framework_name: unchecked for each in groups_of("marathon", run.plan.groups)
-    }
-    for group in _marathons(run):
-        found[group.framework_name] = _answers(run).get(group.framework_name) or NoApps(
-            "none of its hosts can be reached"
-        )
-        _answers(run).put(None, group.framework_name)
-    return MarathonAnswers(found)
-
-
-def _marathons(run: Run) -> list[Group]:
+def _marathons(cluster: Cluster) -> list[Group]:
     return [
-        each for each in groups_of("marathon", run.plan.groups) if each.service not in run.options.names("unchecked")
+        each
+        for each in groups_of("marathon", cluster.plan.groups)
+        if each.service not in cluster.options.names("unchecked")
     ]
-
-
-def _answers(run: Run) -> Table[Answer | NoApps | None]:
-    return Table(run.store, "marathon-answers")

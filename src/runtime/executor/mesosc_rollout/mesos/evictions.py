@@ -11,15 +11,14 @@ from contextlib import suppress
 from dataclasses import asdict, dataclass
 
 from ..base.errors import RolloutError, UnreachableError
-from ..base.store import Table
+from ..cluster.cluster import Cluster
 from ..facts.facts import Facts
 from ..facts.master_state import MesosTask
+from ..hosts.connection import Command, Label
+from ..hosts.host import Host
+from ..hosts.hosts import Hosts
 from ..inputs.scripts import ANY_SERVICE
-from ..run.connection import Command
-from ..run.run import Run, RunTable
-from ..run.task import Task
-
-_new_record: RunTable[tuple[int, str]] = RunTable("displaced")
+from ..work.progress import MesosProgress
 
 
 @dataclass(frozen=True)
@@ -54,38 +53,38 @@ def required_before_drain(apps: Iterable[App], affected: Sequence[MesosTask]) ->
     return [each for each in apps if not each.is_warning or each.select(affected)]
 
 
-def recorded(run: Run) -> list[App]:
+def recorded(cluster: Cluster, mesos: MesosProgress) -> list[App]:
     try:
-        return [App(**each) for each in json.loads(_latest_record(run)[1])]
+        return [App(**each) for each in json.loads(_latest_record(cluster, mesos)[1])]
     except (ValueError, TypeError) as error:
-        path = f"/var/lib/mesosc/{run.plan.masters.service}.displaced"
+        path = f"/var/lib/mesosc/{cluster.plan.masters.service}.displaced"
         raise RolloutError(f"{path} is damaged. If no tasks are missing, delete it on all masters.") from error
 
 
-def record(task: Task, apps: Sequence[App]) -> None:
-    version, text = _latest_record(task.run)
+def record(host: Host, cluster: Cluster, mesos: MesosProgress, apps: Sequence[App]) -> None:
+    version, text = _latest_record(cluster, mesos)
     if (changed := json.dumps([asdict(each) for each in apps])) != text:
-        _new_record(task.run).put((version + 1, changed))
-    _write_record(task)
+        mesos.evictions = (version + 1, changed)
+    _write_record(host, cluster, mesos)
 
 
-def copy_record(task: Task) -> None:
-    """Copies the record to another master's host, because the next run may not reach the master that this run has queried."""
-    with suppress(UnreachableError):
-        _write_record(task)
+def copy_record(hosts: Hosts, label: Label, cluster: Cluster, mesos: MesosProgress) -> None:
+    """Copies the record to each master's host, because the next run may not reach the master that this run has queried."""
+    for host in [hosts.at(name, label) for name in cluster.plan.masters.members if name in cluster.reached]:
+        with suppress(UnreachableError):
+            _write_record(host, cluster, mesos)
 
 
-def _write_record(task: Task) -> None:
-    run, host, (version, text) = task.run, task.host, _latest_record(task.run)
-    written: Table[int] = Table(run.store, "displaced-versions")
-    if version != (written.get(host.name) or 0):
+def _write_record(host: Host, cluster: Cluster, mesos: MesosProgress) -> None:
+    version, text = _latest_record(cluster, mesos)
+    if version != mesos.stored_evictions.get(host.name, 0):
         line = f"{version} {text}\n".encode()
-        command = Command(ANY_SERVICE, ("note_displaced", run.plan.masters.service), input=line)
+        command = Command(ANY_SERVICE, ("note_displaced", cluster.plan.masters.service), input=line)
         host.checked(host.run_locked(command), "The drained tasks can't be recorded")
-        written.put(version, host.name)
+        mesos.stored_evictions[host.name] = version
 
 
-def _latest_record(run: Run) -> tuple[int, str]:
+def _latest_record(cluster: Cluster, mesos: MesosProgress) -> tuple[int, str]:
     """The version of the latest record, and its apps as JSON."""
-    found = [run.cluster.facts_of(host).evicted_tasks for host in run.plan.masters.members]
-    return _new_record(run).get() or max([Facts().evicted_tasks, *found])
+    found = [cluster.facts_of(host).evicted_tasks for host in cluster.plan.masters.members]
+    return mesos.evictions or max([Facts().evicted_tasks, *found])

@@ -16,12 +16,15 @@ from typing import Literal
 
 from ..base.errors import RolloutError
 from ..base.wording import listed
+from ..cluster.cluster import Cluster
 from ..facts.master_state import MasterState
 from ..facts.probe_result import ProbeResult
-from ..inputs.plan import Group
-from ..run import schedule
-from ..run.run import Run, RunTable
-from ..run.task import Task
+from ..hosts.host import Host
+from ..inputs.plan import Group, Plan
+from ..work import schedule
+from ..work.notes import Notes
+from ..work.progress import MesosProgress, Progress
+from ..work.request import Selection
 
 FAILOVER_SECONDS = 15
 """How long to wait for a leader if none is required. Its list of agents is the baseline for the next step."""
@@ -34,9 +37,6 @@ Shortfall = Literal["doubtful", "agents", "other"]
 "other" includes agents that can only be counted, because the masters hide their list. It also covers a master state that lacks nothing,
 which can still fail the step if the leader keeps changing.
 """
-
-_dead: RunTable[float] = RunTable("dead-agents")
-"""When the host of an agent didn't answer a master, by the agent's ID."""
 
 
 @dataclass(frozen=True)
@@ -91,24 +91,26 @@ class Goal:
         return [master_state.leader, {each for each in master_state.frameworks if any(map(each.has_name, names))}]
 
 
-def goal_after(run: Run, index: int | None, timeout: float, *, is_last: bool) -> Goal:
+def goal_after(cluster: Cluster, progress: Progress, index: int | None, timeout: float, *, is_last: bool) -> Goal:
     """The goal after the step with this index, if any. Everything that was healthy before the step has to recover.
 
     `is_last` marks the health check at the end of a run. It also requires the leader, the frameworks and the healthy agents of
     all `finished_groups`, whether or not the run has changed them. Those are the groups that have no step left, unless the
     operator has excluded them with --tags or `unchecked`.
     """
-    step = None if index is None else run.step(index)
+    step = None if index is None else progress.step(index)
     # A step that removes (`shrinks`) masters can't bring a leader back if none led before. No leader is
     # required then, because the safety check of the next step refuses it with better advice.
     stays_leaderless = (
-        step and step.kind.shrinks and step.group == run.plan.masters.name and run.master_state.get() is None
+        step and step.kind.shrinks and step.group == cluster.plan.masters.name and cluster.master_state is None
     )
     # If the step isn't meant to end with a healthy service, `changed` is the empty group "", which adds no requirement.
-    changed = run.plan.group(step.group if step and step.ends_healthy and not stays_leaderless else "")
-    times = [] if index is None else [done.time for done in run.done(index).all().values()]
-    required = _Requirements(run, changed, run.master_state.get(), is_last, min(times, default=float("inf")))
-    frameworks, masters = required.frameworks(), run.plan.masters
+    changed = cluster.plan.group(step.group if step and step.ends_healthy and not stays_leaderless else "")
+    times = [] if index is None else [done.time for done in progress.done(index).values()]
+    required = _Requirements(
+        cluster, progress, changed, cluster.master_state, is_last, min(times, default=float("inf"))
+    )
+    frameworks, masters = required.frameworks(), cluster.plan.masters
     if not frameworks and not required.leader():
         return Goal(required.before)
     agents, count = required.agents()
@@ -131,42 +133,48 @@ def goal_after(run: Run, index: int | None, timeout: float, *, is_last: bool) ->
     )
 
 
-def without_failed_agents(task: Task, goal: Goal, master_state: MasterState) -> Goal:
+def without_failed_agents(
+    host: Host, cluster: Cluster, mesos: MesosProgress, notes: Notes, goal: Goal, master_state: MasterState
+) -> Goal:
     """Drops the agents that had failed before the step from the goal.
 
     A leader lists an agent for over a minute after it has hung or lost power, so the master state from before a step may
     include such agents.
     """
-    return _without_stragglers(task.run, _without_dead_agents(task, goal, master_state), master_state)
+    return _without_stragglers(
+        cluster.plan, notes, _without_dead_agents(host, cluster, mesos, notes, goal, master_state), master_state
+    )
 
 
-def _without_dead_agents(task: Task, goal: Goal, master_state: MasterState) -> Goal:
+def _without_dead_agents(
+    host: Host, cluster: Cluster, mesos: MesosProgress, notes: Notes, goal: Goal, master_state: MasterState
+) -> Goal:
     """Drops the agents whose hosts don't answer the master.
 
     A firewall that blocks the new leader has the same symptom. A host therefore only counts as dead if another agent
     has registered, or if SSH can't reach it either.
     """
-    run, present = task.run, master_state.present
-    goal, before = goal.without(_still_dead(run, goal.before)), goal.before.agents if goal.before else {}
+    present = master_state.present
+    goal, before = goal.without(_still_dead(mesos, goal.before)), goal.before.agents if goal.before else {}
     missing = {
         before[identity].endpoint: identity
-        for identity, host in goal.agents.items()
-        if identity in before and identity not in present and (present or host not in run.cluster.reached)
+        for identity, name in goal.agents.items()
+        if identity in before and identity not in present and (present or name not in cluster.reached)
     }
     # The key of an agent without a known endpoint is empty, and can't be tested.
-    found = [missing[each] for each in task.host.unanswered(list(filter(None, missing))) if each in missing]
+    found = [missing[each] for each in host.unanswered(list(filter(None, missing))) if each in missing]
     for identity in found:
-        _dead(run).put(master_state.time, identity)
+        mesos.dead_agents[identity] = master_state.time
         warning = (
             f"The host of the agent on {goal.agents[identity]} is down or cut off from the masters, "
             "so the rollout didn't wait for that agent."
         )
-        run.warnings.put(warning, f"dead {identity}")
+        notes.warn(warning, f"dead {identity}")
     return goal.without(found)
 
 
-def _still_dead(run: Run, master_state: MasterState | None) -> set[str]:
-    dead = _dead(run).all()
+def _still_dead(mesos: MesosProgress, master_state: MasterState | None) -> set[str]:
+    dead = mesos.dead_agents.copy()
     return {
         each
         for each, time in dead.items()
@@ -174,9 +182,11 @@ def _still_dead(run: Run, master_state: MasterState | None) -> set[str]:
     }
 
 
-def require_no_cut_off_agents(run: Run, probe_results: Mapping[tuple[str, str], ProbeResult]) -> None:
+def require_no_cut_off_agents(
+    cluster: Cluster, mesos: MesosProgress, probe_results: Mapping[tuple[str, str], ProbeResult]
+) -> None:
     """Fails if the health check after a step (`probe_results`) shows that an agent runs, although its host counts as dead."""
-    dead = _still_dead(run, run.master_state.get())
+    dead = _still_dead(mesos, cluster.master_state)
     if hosts := [host for (host, _), each in probe_results.items() if each.agent_id in dead and each.is_serving]:
         raise RolloutError(
             f"The agents on {listed(hosts)} are running, but the masters couldn't connect to them, so their tasks may be lost. "
@@ -184,11 +194,11 @@ def require_no_cut_off_agents(run: Run, probe_results: Mapping[tuple[str, str], 
         )
 
 
-def _without_stragglers(run: Run, goal: Goal, master_state: MasterState) -> Goal:
+def _without_stragglers(plan: Plan, notes: Notes, goal: Goal, master_state: MasterState) -> Goal:
     """Gives up on agents of unknown health once other agents have shown for a while that the leader accepts registrations."""
     present = master_state.present
     first = min((master_state.agents[each].registered for each in present), default=master_state.clock)
-    if master_state.clock - first < STRAGGLER_SECONDS + max(group.backoff for group in run.plan.groups):
+    if master_state.clock - first < STRAGGLER_SECONDS + max(group.backoff for group in plan.groups):
         return goal
     late = {each: host for each, host in goal.agents.items() if host in goal.doubtful_hosts and each not in present}
     for identity, host in late.items():
@@ -196,11 +206,11 @@ def _without_stragglers(run: Run, goal: Goal, master_state: MasterState) -> Goal
             f"The agent on {host} didn't answer its health check before a step, and didn't register after it, although "
             "other agents did. It may be hung, so it is unknown whether it works with the new settings."
         )
-        run.warnings.put(warning, f"straggler {identity}")
+        notes.warn(warning, f"straggler {identity}")
     return goal.without(late)
 
 
-def warn_of_uncounted_agents(run: Run, goal: Goal, master_state: MasterState) -> None:
+def warn_of_uncounted_agents(notes: Notes, goal: Goal, master_state: MasterState) -> None:
     """Warns if the number of agents has fallen while their list is hidden.
 
     The goal then only counts agents known to be healthy.
@@ -211,14 +221,15 @@ def warn_of_uncounted_agents(run: Run, goal: Goal, master_state: MasterState) ->
             f"The number of active agents fell from {goal.before.active_agents} to {master_state.active_agents} during a step. "
             "The masters hide their list, so it is unknown whether the missing agents had failed before."
         )
-        run.warnings.put(warning, "uncounted agents")
+        notes.warn(warning, "uncounted agents")
 
 
 @dataclass(frozen=True)
 class _Requirements:
     """Decides which services the leading master has to list after a step for the group `changed`."""
 
-    run: Run
+    cluster: Cluster
+    progress: Progress
     changed: Group
     before: MasterState | None
     is_last: bool
@@ -231,18 +242,17 @@ class _Requirements:
         return bool(self.changed.voters)
 
     def leader(self) -> bool:
-        masters = self.run.plan.masters
+        masters = self.cluster.plan.masters
         had_leader = self.affects_all and self.before is not None and self._can_register(masters)
         return self.changed is masters or had_leader or self._is_final(masters)
 
     def frameworks(self) -> tuple[Group, ...]:
-        candidates = [group for group in self.run.plan.groups if group.framework_name and self._can_register(group)]
+        candidates = [group for group in self.cluster.plan.groups if group.framework_name and self._can_register(group)]
         return tuple(group for group in candidates if self._requires_framework(group))
 
     def agents(self) -> tuple[dict[str, str], int | None]:
         """The hosts of the required agents by ID, and the number to require if the list is hidden."""
-        run = self.run
-        groups = [group for group in run.plan.groups if group.is_agents]
+        groups = [group for group in self.cluster.plan.groups if group.is_agents]
         agents: dict[str, str] = {}
         count = None
         if self.affects_all and all(map(self._can_register, groups)):
@@ -250,13 +260,26 @@ class _Requirements:
         if self.is_last:
             # An earlier run may have deployed settings with which the masters reject the agents. An agent's own health check
             # only shows that it has found a master, so at the end of a run, the leader has to list all healthy agents.
-            finished = [each for each in schedule.finished_groups(run) if each.is_agents and self._can_register(each)]
+            finished = [
+                each
+                for each in schedule.finished_groups(self.cluster, self.progress)
+                if each.is_agents and self._can_register(each)
+            ]
             # Without a leader, no agent passes that check, so the waiting ones count too.
-            facts = map(run.cluster.facts_of, run.plan.masters.members)
+            facts = map(self.cluster.facts_of, self.cluster.plan.masters.members)
             was_led = any(
-                each.probe_results.get(run.plan.masters.service, ProbeResult("unknown")).is_leader for each in facts
+                each.probe_results.get(self.cluster.plan.masters.service, ProbeResult("unknown")).is_leader
+                for each in facts
             )
-            agents.update(_healthy_agents(run, finished, frozenset(run.rollout.selected), or_waiting=not was_led))
+            agents.update(
+                _healthy_agents(
+                    self.cluster,
+                    self.progress,
+                    finished,
+                    frozenset(self.progress.selection.nodes),
+                    or_waiting=not was_led,
+                )
+            )
         return agents, count
 
     def _agents_before(self, groups: Sequence[Group]) -> tuple[dict[str, str], int]:
@@ -265,8 +288,8 @@ class _Requirements:
         Healthy agents count instead if there is no earlier master state, or if they hadn't registered with a new leader yet
         (`recovering`).
         """
-        run, before = self.run, self.before
-        healthy = _healthy_agents(run, groups, run.cluster.reached)
+        before = self.before
+        healthy = _healthy_agents(self.cluster, self.progress, groups, self.cluster.reached)
         if before is None:
             return healthy, len(healthy)
         services = {host: group.service for group in groups for host in group.members}
@@ -274,10 +297,10 @@ class _Requirements:
         agents = {identity: host for identity, host in healthy.items() if identity in before.recovering}
         # The host of an agent that isn't known to be healthy is found by the ID that it has reported, or else by its address.
         by_id = {
-            probe.agent_id: host for host in unsure if (probe := run.cluster.find_probe_result(host, services[host]))
+            probe.agent_id: host for host in unsure if (probe := self.cluster.find_probe_result(host, services[host]))
         }
         for identity, agent in before.agents.items():
-            by_address = (host for host in unsure if agent.runs_on(host, run.plan.address(host)))
+            by_address = (host for host in unsure if agent.runs_on(host, self.cluster.plan.address(host)))
             host = healthy.get(identity) or by_id.get(identity) or next(by_address, "")
             if agent.is_present and not (host in unsure and self._was_down(host, services[host])):
                 agents[identity] = host or agent.hostname
@@ -286,25 +309,24 @@ class _Requirements:
         return agents, min(before.active_agents, max(len(healthy), before.active_agents - len(unsure)))
 
     def doubtful_hosts(self) -> frozenset[str]:
-        run = self.run
-        groups = [group for group in run.plan.groups if group.is_agents and self.affects_all]
+        groups = [group for group in self.cluster.plan.groups if group.is_agents and self.affects_all]
         probe_results = {
-            host: run.cluster.find_probe_result(host, group.service) for group in groups for host in group.members
+            host: self.cluster.find_probe_result(host, group.service) for group in groups for host in group.members
         }
         silent = frozenset(host for host, probe in probe_results.items() if probe and probe.status == "unknown")
         # An agent isn't doubtful if an earlier step has restarted it, and it was healthy then.
-        return silent.difference(_healthy_agents(run, groups, silent).values())
+        return silent.difference(_healthy_agents(self.cluster, self.progress, groups, silent).values())
 
     def is_doubtful(self, framework: Group) -> bool:
         hosts = [host for host in framework.members if not self._was_down(host, framework.service)]
-        probe_results = [self.run.cluster.probe_result(host, framework.service) for host in hosts]
+        probe_results = [self.cluster.probe_result(host, framework.service) for host in hosts]
         return self.affects_all and all(each.status in ("unknown", "unreachable") for each in probe_results)
 
     def _was_down(self, host: str, service: str) -> bool:
         """Whether a service is known to have been down before the step, although the leader may not have noticed that yet."""
-        probe = self.run.cluster.find_probe_result(host, service)
+        probe = self.cluster.find_probe_result(host, service)
         if probe is None or not probe.is_reached:
-            return self.run.cluster.is_down(host)
+            return self.cluster.is_down(host)
         # After a rollback, the latest probe may show the damage that the step did, so only an earlier probe counts.
         return probe.is_serving is False and probe.time <= self.first_change
 
@@ -315,7 +337,11 @@ class _Requirements:
 
     def _is_final(self, group: Group) -> bool:
         """Whether the run ends here, and the group has no step left, isn't excluded, and has a member that may be running."""
-        return self.is_last and group in schedule.finished_groups(self.run) and _may_run(self.run, group)
+        return (
+            self.is_last
+            and group in schedule.finished_groups(self.cluster, self.progress)
+            and _may_run(self.cluster, self.progress.selection, group)
+        )
 
     def _can_register(self, group: Group) -> bool:
         """Whether the group is expected to register with the masters.
@@ -323,18 +349,18 @@ class _Requirements:
         Some changes may disconnect it (`may_disconnect`), such as turning on the masters' TLS, or removing a server from a
         ZooKeeper URL. It is then only expected to register once the voters and the group itself have their final settings.
         """
-        plan, pending = self.run.plan, schedule.pending_groups(self.run)
+        plan, pending = self.cluster.plan, schedule.pending_groups(self.progress)
         has_pending_step = group.name in pending or any(plan.group(name).voters for name in pending)
         # A full restart is a repair, such as of expired certificates, which the other services may need too.
-        is_repair = plan.masters.service in self.run.options.names("full_restart")
+        is_repair = plan.masters.service in self.cluster.options.names("full_restart")
         is_excused = (plan.may_disconnect or is_repair) and has_pending_step
-        return not is_excused and group.service not in self.run.options.names("unchecked")
+        return not is_excused and group.service not in self.cluster.options.names("unchecked")
 
 
-def _may_run(run: Run, group: Group) -> bool:
+def _may_run(cluster: Cluster, selection: Selection, group: Group) -> bool:
     """Whether any member may be running. If all are down, their own health checks report that sooner than the masters would."""
-    hosts = run.cluster.reached.intersection(run.rollout.selected, group.members)
-    return any(run.cluster.probe_result(host, group.service).is_serving is not False for host in hosts)
+    hosts = cluster.reached.intersection(selection.nodes, group.members)
+    return any(cluster.probe_result(host, group.service).is_serving is not False for host in hosts)
 
 
 def _is_active(group: Group, master_state: MasterState, before: MasterState | None) -> bool:
@@ -349,16 +375,16 @@ def _is_active(group: Group, master_state: MasterState, before: MasterState | No
 
 
 def _healthy_agents(
-    run: Run, groups: Sequence[Group], hosts: frozenset[str], *, or_waiting: bool = False
+    cluster: Cluster, progress: Progress, groups: Sequence[Group], hosts: frozenset[str], *, or_waiting: bool = False
 ) -> dict[str, str]:
     """The hosts of the cluster file's healthy agents, by ID. `or_waiting` adds those that haven't found a master."""
     agents = {}
     for group in groups:
         probe_results = {
-            host: run.cluster.find_probe_result(host, group.service) for host in group.members if host in hosts
+            host: cluster.find_probe_result(host, group.service) for host in group.members if host in hosts
         }
-        for index in [index for index, step in enumerate(run.rollout.steps) if step.group == group.name]:
-            probe_results.update({host: done.probe_result for host, done in run.done(index).all().items()})
+        for index in [index for index, step in enumerate(progress.steps) if step.group == group.name]:
+            probe_results.update({host: done.probe_result for host, done in progress.done(index).items()})
         for host, probe in probe_results.items():
             if probe and probe.agent_id and (probe.is_serving or (or_waiting and probe.status == "starting")):
                 agents[probe.agent_id] = host

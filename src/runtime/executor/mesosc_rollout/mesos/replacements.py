@@ -4,10 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, field
+from typing import NamedTuple
 
+from ..base.clock import polls
 from ..base.wording import listed
 from ..facts.master_state import MesosTask
-from ..run.run import Run
+from ..hosts.host import Host
 from .evictions import App
 
 RELOCATION_SECONDS = 60
@@ -42,25 +44,31 @@ class Shortfall:
         return f"{self.app} ({'; '.join(parts)})"
 
 
-@dataclass
-class Wait:
-    """One wait for replacements."""
+class Patience(NamedTuple):
+    """What a wait for replacements requires."""
 
-    run: Run
     seconds: int
     """How long a task has to run before it counts, because a crash loop has running tasks too."""
     undrained_hosts: Collection[str]
     """An interrupted run may have killed tasks there. Those aren't required yet, because a task may be pinned to its host."""
+
+
+@dataclass
+class Wait:
+    """One wait for replacements, on a host that reports the tasks."""
+
+    host: Host
+    patience: Patience
     stable_ids: set[str] = field(default_factory=set)
-    """The healthy tasks that have run for `seconds`."""
+    """The healthy tasks that have run long enough."""
     shortfalls: Sequence[Shortfall] = ()
     _first_seen: dict[MesosTask, float] = field(default_factory=dict)
 
     def polls(self) -> Iterator[None]:
         """Ends after the usual time, or at `drain_timeout` while the missing tasks are in the grace period of their checks."""
-        usual, shown, was_undecided = RELOCATION_SECONDS + self.seconds, 0.0, False
-        timeout = max(usual, self.run.options.count("drain_timeout"))
-        for elapsed in self.run.polls(timeout):
+        usual, shown, was_undecided = RELOCATION_SECONDS + self.patience.seconds, 0.0, False
+        timeout = max(usual, self.host.options.count("drain_timeout"))
+        for elapsed in polls(self.host.clock, timeout):
             yield
             was_undecided = was_undecided or any(each.undecided for each in self.shortfalls)
             if elapsed < usual:
@@ -69,13 +77,13 @@ class Wait:
                 return
             if elapsed >= shown:
                 apps = listed(str(each.app) for each in self.shortfalls)
-                self.run.controller.show(f"waiting for the health checks of {apps}; {round(elapsed)} of {timeout} s")
+                self.host.events.show(f"waiting for the health checks of {apps}; {round(elapsed)} of {timeout} s")
                 shown = elapsed + PROGRESS_SECONDS
 
     def observe(self, running: Sequence[MesosTask]) -> None:
-        now = self.run.controller.now()
+        now = self.host.clock.now()
         self._first_seen = {each: self._first_seen.get(each, now) for each in running if each.health != "unhealthy"}
-        lasting = [each for each, time in self._first_seen.items() if now - time >= self.seconds]
+        lasting = [each for each, time in self._first_seen.items() if now - time >= self.patience.seconds]
         self.stable_ids = {each.id for each in lasting if each.is_up}
 
     def lacks(self, shortfall: Shortfall) -> bool:
@@ -86,7 +94,7 @@ class Wait:
         return not shortfall.crashes and shortfall.missing - starting <= self._excused(shortfall.app)
 
     def _excused(self, app: App) -> int:
-        return sum(app.killed.get(host, 0) for host in self.undrained_hosts)
+        return sum(app.killed.get(host, 0) for host in self.patience.undrained_hosts)
 
 
 def shortfall_of(app: App, wanted: int | None, running: Sequence[MesosTask], stable_ids: Collection[str]) -> Shortfall:

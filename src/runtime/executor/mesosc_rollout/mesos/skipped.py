@@ -14,50 +14,50 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from ..base.advice import suggested_flag
+from ..base.clock import polls
 from ..base.errors import RolloutError
 from ..base.wording import listed
+from ..cluster.cluster import Cluster
 from ..cluster.ownership import stored_owner
-from ..decisions.firewall import is_firewall
+from ..decisions.firewall_hosts import is_firewall
 from ..facts.master_state import MasterState, NoMasterState
+from ..hosts.host import Host
 from ..inputs.plan import Step
-from ..run import history
-from ..run.run import Run, RunTable
-from ..run.task import Call, Task
+from ..work import history
+from ..work.survey import Survey
 from .goal import FAILOVER_SECONDS
 
-_in_use: RunTable[frozenset[str] | None] = RunTable("in-use")
 
+def master_to_query(cluster: Cluster) -> str:
+    """The master that reports which skipped services are in use; empty if none is needed.
 
-def calls(run: Run) -> list[Call]:
-    """The call that finds the skipped services in use. A restore needs none, because only a rollout calls `check`.
-
-    It runs before the plan is compared with the hosts, so it has to consider all planned steps, even those that are already done.
+    The query runs before the plan is compared with the hosts, so it has to consider all planned steps, even those that are already done.
     """
-    facts, masters = run.cluster.gathered_facts.all(), run.plan.masters
-    if run.scope.is_restore or not _candidates(run):
-        return []
+    facts, masters = cluster.gathered_facts, cluster.plan.masters
+    if not _candidates(cluster):
+        return ""
     possible = [host for host in masters.existing_members if host not in facts or not facts[host].unreachable]
     probe_results = {host: facts[host].probe_results.get(masters.service) for host in possible if host in facts}
     healthy = [host for host, probe in probe_results.items() if probe and probe.is_serving]
-    return [Call("find_registered", host) for host in [*healthy, *possible][:1]]
+    return next(iter([*healthy, *possible]), "")
 
 
-def find_registered(task: Task) -> None:
-    """Runs on a master, and stores the hosts that are in use. Without a result, each skipped host counts as possibly in use."""
-    run = task.run
-    for _ in run.polls(FAILOVER_SECONDS):
-        master_state = task.host.master_state("agents", "frameworks")
+def find_registered(master: Host, cluster: Cluster) -> frozenset[str] | None:
+    """The skipped hosts that are in use. None if that is unknown, so that each of them counts as possibly in use."""
+    for _ in polls(master.clock, FAILOVER_SECONDS):
+        master_state = master.master_state("agents", "frameworks")
         if isinstance(master_state, MasterState) and not master_state.agents_hidden:
-            _in_use(run).put(_hosts_in_use(task, master_state))
+            return _hosts_in_use(master, cluster, master_state)
         # Waiting doesn't help if a setting hides the agents, or if this master refuses the request or can't be reached.
         if not isinstance(master_state, NoMasterState) or master_state.is_lasting:
             break
+    return None
 
 
-def check(run: Run, steps: Sequence[Step]) -> list[str]:
+def check(cluster: Cluster, survey: Survey, steps: Sequence[Step]) -> list[str]:
     """Raises RolloutError if a step may lock out a service that is in use, and returns warnings about the others."""
-    threats, in_use = _threats(run, steps), _in_use(run).get()
-    hosts = [host for host in threats if not run.cluster.is_down(host) and (in_use is None or host in in_use)]
+    threats, in_use = _threats(cluster, steps), survey.hosts_in_use
+    hosts = [host for host in threats if not cluster.is_down(host) and (in_use is None or host in in_use)]
     if hosts:
         state = "may still run tasks" if in_use is None else "is still registered with the masters"
         raise RolloutError(
@@ -71,19 +71,19 @@ def check(run: Run, steps: Sequence[Step]) -> list[str]:
     return [warning] if threats else []
 
 
-def _threats(run: Run, steps: Sequence[Step]) -> dict[str, Step]:
+def _threats(cluster: Cluster, steps: Sequence[Step]) -> dict[str, Step]:
     """For each skipped agent and framework, the last step that may depend on its new settings, by host.
 
     `step.nodes` is what the plan lists, and `step.hosts` has the reachable hosts that still have to take the step.
     """
-    plan, reached, found = run.plan, run.cluster.facts, {}
+    plan, reached, found = cluster.plan, cluster.facts, {}
     disruptive = [(index, step) for index, step in enumerate(steps) if step.hosts and step.kind.disrupts]
     of_voters = [(index, step) for index, step in disruptive if plan.group(step.group).voters]
     masters = [reached[host] for host in plan.masters.existing_members if host in reached]
     owner = stored_owner(plan, reached)
     # Each host stores the addresses of all hosts of its cluster, under the cluster's name and ID (`owner`).
     known = {address for each in masters for address in each.deployed_addresses.get(owner, ())}
-    is_unfinished = (latest := history.latest_of(run, owner)) is not None and latest.outcome != "finished"
+    is_unfinished = (latest := history.latest_of(cluster, owner)) is not None and latest.outcome != "finished"
     for index, step in enumerate(steps):
         # Usually, only a later step of the voters is a threat. An earlier one counts too if the change may disconnect services,
         # or if this step adds (`grows`) hosts that may already be running, because an earlier rollout is unfinished.
@@ -104,37 +104,36 @@ def _threats(run: Run, steps: Sequence[Step]) -> dict[str, Step]:
             host for group in plan.groups if group.is_agents or group.framework_name for host in group.existing_members
         ]
         skipped = [host for host in users if host not in reached and host not in found]
-        found.update({host: joins for host in skipped if any(map(is_firewall, run.compiled.bundles(host)))})
+        found.update({host: joins for host in skipped if any(map(is_firewall, cluster.compiled.bundles(host)))})
     return found if plan.masters.existing_members else {}
 
 
-def _candidates(run: Run) -> list[str]:
+def _candidates(cluster: Cluster) -> list[str]:
     """The skipped hosts that are at risk if every planned step is still to do."""
-    return list(_threats(run, [replace(step, hosts=step.nodes) for step in run.plan.steps]))
+    return list(_threats(cluster, [replace(step, hosts=step.nodes) for step in cluster.plan.steps]))
 
 
-def _hosts_in_use(task: Task, master_state: MasterState) -> frozenset[str] | None:
+def _hosts_in_use(master: Host, cluster: Cluster, master_state: MasterState) -> frozenset[str] | None:
     """The hosts whose agent or framework is registered; None if that is unknown.
 
     It is unknown if a service matches no node, if an agent hasn't registered with a new leader yet, or if `acls` hide a framework.
     """
-    run = task.run
-    names = {name: host for host in run.plan.nodes for name in (host, run.plan.address(host))}
-    probe_results = [
-        probe for facts in run.cluster.gathered_facts.all().values() for probe in facts.probe_results.values()
-    ]
-    known, candidates = {each.agent_id for each in probe_results}, _candidates(run)
+    names = {name: host for host in cluster.plan.nodes for name in (host, cluster.plan.address(host))}
+    probe_results = [probe for facts in cluster.gathered_facts.values() for probe in facts.probe_results.values()]
+    known, candidates = {each.agent_id for each in probe_results}, _candidates(cluster)
     # An agent whose ID a reachable host has reported isn't skipped. Of the others, the leader may still list some whose hosts
     # are dead, so this master tries to connect to each.
     agents = [each for identity, each in master_state.agents.items() if each.is_present and identity not in known]
-    dead = task.host.unanswered([each.endpoint for each in agents if each.endpoint])
+    dead = master.unanswered([each.endpoint for each in agents if each.endpoint])
     alive = [each for each in agents if each.endpoint not in dead]
     hosts = {names.get(each.endpoint.rpartition(":")[0], names.get(each.hostname, "")) for each in alive}
     if "" in hosts or master_state.recovering - known or master_state.hidden_frameworks:
         return None
-    for group in [group for group in run.plan.groups if group.framework_name and set(group.members) & set(candidates)]:
+    for group in [
+        group for group in cluster.plan.groups if group.framework_name and set(group.members) & set(candidates)
+    ]:
         if any(each.has_name(group.framework_name) and not each.runs_on(*names) for each in master_state.frameworks):
             return None
     for framework in master_state.frameworks:
-        hosts.update(host for host in candidates if framework.runs_on(host, run.plan.address(host)))
+        hosts.update(host for host in candidates if framework.runs_on(host, cluster.plan.address(host)))
     return frozenset(hosts)

@@ -15,9 +15,8 @@ from collections.abc import Callable, Iterable
 from ..base import advice
 from ..base.options import Options
 from ..base.wording import listed
+from ..hosts.adapter import Difference, Event
 from ..inputs.types_generated import ActionEvent, EndEvent, ReviewEvent
-from ..run.task import Difference
-from ..stages.runner import Event
 
 BOOKKEEPING = ("unlock", "record")
 """The actions of a review that change no service."""

@@ -6,21 +6,18 @@ import json
 from dataclasses import dataclass
 from difflib import get_close_matches
 
+from .. import session
 from ..base.errors import RolloutError
 from ..base.options import PREFIX, Options
-from ..driver import Adapter, Driver
+from ..hosts.adapter import Adapter
 from ..inputs.checkout import Checkout
 from ..inputs.plan import Plan
 from ..inputs.types_generated import EndEvent, EndEventOutcome
-from ..loop import roll_out
-from ..run.run import Scope
-from ..stages.runner import Runner
-
-ALL = ("all",)
+from ..work.request import ALL, Request
 
 
 @dataclass(frozen=True)
-class Request:
+class Flags:
     limit: tuple[str, ...]
     """The nodes within --limit."""
     forks: int
@@ -33,57 +30,58 @@ class Request:
     """The tags that an importing playbook gives to this one. None if no other playbook is part of the command."""
 
 
-def run(adapter: Adapter, request: Request) -> None:
+def run(adapter: Adapter, flags: Flags) -> None:
     """The last event is always an `EndEvent`."""
     try:
-        scope = _scope(adapter, request)
+        request = _request(adapter, flags)
     except RolloutError as error:
         adapter.emit(_end("refused", str(error), "Nothing was changed."))
         return
-    if scope.tags:
-        roll_out(Runner(Driver(adapter, request.forks), scope, request.limit, None))
+    if request.tags:
+        session.run(adapter, request)
     else:
         adapter.emit(_end("finished", f"Skipped, because --tags selects nothing of {adapter.compiled.plan.cluster}."))
 
 
-def _scope(adapter: Adapter, request: Request) -> Scope:
+def _request(adapter: Adapter, flags: Flags) -> Request:
     plan, options = adapter.compiled.plan, Options(adapter.variable)
-    tags = _selected_tags(plan, request)
+    tags = _selected_tags(plan, flags)
     if tags:
         _require_own_inventory(adapter)
         # `mesosc apply` compiles for each run.
         Checkout(adapter.compiled.directory).require_compiled()
-    if request.is_restore and not request.is_check:
+    if flags.is_restore and not flags.is_check:
         _require_confirmed_restore(adapter)
-    return Scope(
+    return Request(
+        limit=flags.limit,
         tags=tags,
-        forks=request.forks,
-        is_review=request.is_check,
-        shows_diff=request.shows_diff or request.is_check,
-        is_restore=request.is_restore,
+        forks=flags.forks,
+        is_review=flags.is_check,
+        shows_diff=flags.shows_diff or flags.is_check,
+        is_restore=flags.is_restore,
         is_playbook=True,
-        allows_downtime=request.is_restore or options.flag("allow_downtime") or options.flag("unsafe"),
+        allows_downtime=flags.is_restore or options.flag("allow_downtime") or options.flag("unsafe"),
     )
 
 
-def _selected_tags(plan: Plan, request: Request) -> tuple[str, ...]:
+def _selected_tags(plan: Plan, flags: Flags) -> tuple[str, ...]:
     """The services and bundles that --tags selects, or ALL.
 
     If another playbook is part of the command, an unknown tag may be one of its own, so the tag is ignored.
     """
-    is_alone = request.importer_tags is None
-    if skipped := [tag for tag in request.skipped_tags if is_alone or tag in plan.tags]:
+    is_alone = flags.importer_tags is None
+    if skipped := [tag for tag in flags.skipped_tags if is_alone or tag in plan.tags]:
         raise RolloutError(f"--skip-tags {skipped[0]} isn't supported. Select services with --tags instead.")
-    everything = {"all", "tagged", *(request.importer_tags or ())}
-    unknown = [tag for tag in request.tags if tag not in (*everything, *plan.tags)]
+    everything = {"all", "tagged", *(flags.importer_tags or ())}
+    unknown = [tag for tag in flags.tags if tag not in (*everything, *plan.tags)]
     if unknown and is_alone:
         nearest = "".join(f" Did you mean {each}?" for each in get_close_matches(unknown[0], plan.tags, 1))
         raise RolloutError(f"Unknown tag {unknown[0]}.{nearest} The tags are: {', '.join(plan.tags) or 'none'}.")
-    if not everything.isdisjoint(request.tags):
+    if not everything.isdisjoint(flags.tags):
         return ALL
-    if request.is_restore:
+    if flags.is_restore:
         raise RolloutError("A restore can't run with --tags.")
-    return tuple(tag for tag in request.tags if tag in plan.tags)
+    return tuple(tag for tag in flags.tags if tag in plan.tags)
 
 
 def _require_own_inventory(adapter: Adapter) -> None:

@@ -5,7 +5,8 @@ Suppose that the operator restores a backup of the ZooKeeper ensemble z1, z2 and
     restore_plan.py      reads restore.json        the archive, the servers and the steps
     old_servers.py       finds the old data        z3 can't be stopped, so the operator has to declare it `down`
     restore_steps.py     chooses the hosts         z1 and z2 take part, and z3 is left to a later rollout
-    restore_tasks.py     runs the steps            stage, stop, retire, swap, start and finish, each on all hosts before the next
+    loop.py              runs the steps            stage, stop, retire, swap, start and finish, each on all hosts before the next
+    restore_actions.py   takes a step on a host    z1 swaps its data, and journal.py notes its new phase
     undo.py              if no server starts       puts the previous data back
     restore_summary.py   reports the outcome       "Restored ensemble main to …", and what to do next
 

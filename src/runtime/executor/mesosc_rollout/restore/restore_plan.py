@@ -10,8 +10,8 @@ from pathlib import Path
 
 from ..base.errors import RolloutError
 from ..inputs.quorum import Quorum
+from ..inputs.scripts import Read
 from ..inputs.types_generated import RestoreClient, RestoreFile, RestoreStep
-from ..run.run import Run
 
 RUN_AGAIN = "Run `mesosc restore` again."
 
@@ -61,9 +61,9 @@ class RestorePlan:
         return Archive(digest, snapshots, logs)
 
 
-def read_restore_plan(run: Run) -> RestorePlan:
+def read_restore_plan(read: Read, directory: Path) -> RestorePlan:
     try:
-        plan: RestoreFile = json.loads(run.controller.read("restore.json"))
+        plan: RestoreFile = json.loads(read("restore.json"))
         voters = tuple(server["node"] for server in plan["servers"] if server["isVoter"])
         return RestorePlan(
             ensemble=plan["ensemble"],
@@ -81,8 +81,8 @@ def read_restore_plan(run: Run) -> RestorePlan:
             other_clients=plan["otherClients"],
             declared_clients=tuple(f"{each['name']}: {each['action']}" for each in plan.get("declaredClients", ())),
         )
-    except (ValueError, KeyError, TypeError) as error:
-        raise RolloutError(f"{run.compiled.directory}/restore.json is damaged ({error}). {RUN_AGAIN}") from error
+    except (OSError, ValueError, KeyError, TypeError) as error:
+        raise RolloutError(f"{directory}/restore.json is damaged ({error}). {RUN_AGAIN}") from error
 
 
 def _sha256(path: Path) -> str:

@@ -16,75 +16,103 @@ from collections.abc import Iterable, Mapping, Sequence
 
 from ..base.advice import flag
 from ..base.wording import by_key, listed
+from ..cluster.cluster import Cluster
 from ..decisions.bundles import describe_done
-from ..run import review
-from ..run.run import Run
-from ..stages.summary import Summary, elapsed_seconds, failure_lines, replaced_lines
-from ..steps import software_tasks
+from ..stages.accounts import elapsed_seconds, failure_lines, replaced_lines
+from ..stages.operation import Account
+from ..stages.release import Release
+from ..steps import software_actions
+from ..work import review
+from ..work.notes import Notes
+from ..work.progress import Progress
 from . import start_failures, undo, unloadable
-from .restore_steps import Restore, restores
-from .restore_tasks import SUMMARIZED, final_probe_results, finished, is_abandoned, moved_aside
-from .start_failures import DATA, HEAP, has_cause
+from .journal import Journal
+from .restore_actions import SUMMARIZED, is_abandoned
+from .restore_steps import Restore
+from .start_failures import DATA, HEAP
 
 OTHER_COPIES = "list the other copies of the data: mesosc restore"
 
 
-def describe(run: Run) -> Summary:
-    """A `Summary` has the lines of the summary, and then the advice that is printed as "Next: …".
+def describe_review(restore: Restore) -> Account:
+    if restore.is_undoing:
+        return Account([])
+    if restore.servers_before("finished"):
+        return Account([f"Would restore ensemble {restore.plan.ensemble} to {restore.plan.time}."])
+    # No real run follows, so the review repeats the reminders. The run that restored the data may have been killed before it
+    # printed them.
+    return Account([_already_restored(restore), *_next_steps(restore)])
+
+
+def describe(
+    cluster: Cluster, progress: Progress, journal: Journal, notes: Notes, release: Release, restore: Restore
+) -> Account:
+    """An `Account` has the lines of the summary, and then the advice that is printed as "Next: …".
 
     `repeated` marks the lines about bundles (node-level files, such as a firewall), which the progress output has already shown.
     """
-    restore = restores(run).require()
-    repeated = describe_done(run.finished_bundles())
-    if run.has_failed:
-        account = _failure(run, restore)
-        title = f"The restore has failed after {elapsed_seconds(run)} s."
-        return account._replace(lines=[title, *failure_lines(run), *account.lines], repeated=repeated)
-    return Summary(_outcome(run, restore), repeated=repeated)
+    repeated = describe_done(progress.finished_bundles())
+    if progress.failures:
+        account = _failure(cluster, progress, journal, notes, restore)
+        title = f"The restore has failed after {elapsed_seconds(progress, release)} s."
+        return account._replace(
+            lines=[title, *failure_lines(cluster, progress, notes), *account.lines], repeated=repeated
+        )
+    return Account(_outcome(cluster, progress, journal, notes, release, restore), repeated=repeated)
 
 
-def _failure(run: Run, restore: Restore) -> Summary:
-    if undo.is_decided(run, restore):
-        return _undone(run, restore)
+def _failure(cluster: Cluster, progress: Progress, journal: Journal, notes: Notes, restore: Restore) -> Account:
+    if undo.is_decided(journal, restore):
+        return _undone(cluster, journal, restore)
     # If a server couldn't load this archive, the advice names the next best one.
-    alternative = unloadable.advice(run, restore.plan.time)
-    retry = Summary([], alternative) if alternative else Summary([_advice(run, restore)])
-    advice = _not_undone(run, restore) or retry
-    return advice._replace(lines=[*start_failures.describe(run), *_changes(run), *advice.lines])
+    alternative = unloadable.advice(journal.candidates, restore.plan.time)
+    retry = Account([], alternative) if alternative else Account([_advice(progress, journal, restore)])
+    advice = _not_undone(journal, restore) or retry
+    return advice._replace(
+        lines=[
+            *start_failures.describe(journal.failed_starts.values()),
+            *_changes(progress, journal, notes),
+            *advice.lines,
+        ]
+    )
 
 
-def _undone(run: Run, restore: Restore) -> Summary:
-    hosts = list(undo.reverted(run, restore))
+def _undone(cluster: Cluster, journal: Journal, restore: Restore) -> Account:
+    hosts = list(undo.reverted(journal, restore))
     # If the servers failed to start in this run, its failures already show why. A later run has only what the hosts recorded.
-    lines = [f"{host}: {line}" for host, own in undo.causes(run).all().items() for line in own if restore.is_undoing]
-    lines += start_failures.describe(run)
+    lines = [f"{host}: {line}" for host, own in sorted(journal.causes.items()) for line in own if restore.is_undoing]
+    lines += start_failures.describe(journal.failed_starts.values())
     if hosts:
         lines.append(f"No restored server accepted a write. The previous data and files are back on {listed(hosts)}.")
-        lines.append(_health(run, restore))
-    if remaining := undo.remaining(run, restore):
-        return Summary(lines, f"correct the problem on {listed(remaining)}. To finish the undo there, [[again]].")
-    return _with_advice(run, restore, lines, "before you restore this archive again.")
+        lines.append(_health(cluster, journal, restore))
+    if remaining := undo.remaining(journal, restore):
+        return Account(lines, f"correct the problem on {listed(remaining)}. To finish the undo there, [[again]].")
+    return _with_advice(journal, restore, lines, "before you restore this archive again.")
 
 
-def _not_undone(run: Run, restore: Restore) -> Summary | None:
+def _not_undone(journal: Journal, restore: Restore) -> Account | None:
     """Explains why the restore wasn't undone.
 
     None unless the undo's first step has examined the servers for accepted writes, and its result has prevented the undo.
     """
-    reason = undo.blocker(run, restore)
-    if reason is None or not finished(run, "examine").names():
+    reason = undo.blocker(journal, restore)
+    if reason is None or not journal.finished("examine"):
         return None
     lines = [
         f"The previous data was not put back, because {reason}. The ensemble may be unavailable.",
-        *([] if has_cause(run, DATA) or has_cause(run, HEAP) else ["If the cause was temporary, [[again]] to resume."]),
+        *(
+            []
+            if journal.has_cause(DATA) or journal.has_cause(HEAP)
+            else ["If the cause was temporary, [[again]] to resume."]
+        ),
     ]
-    return _with_advice(run, restore, lines, f"and begin anew with {flag('restore_again', restore.epoch)}")
+    return _with_advice(journal, restore, lines, f"and begin anew with {flag('restore_again', restore.epoch)}")
 
 
-def _health(run: Run, restore: Restore) -> str:
-    """The health after an undo. The probes are keyed by "HOST SERVICE", and a "new" host had no server before the restore."""
+def _health(cluster: Cluster, journal: Journal, restore: Restore) -> str:
+    """The health after an undo. A "new" host had no server before the restore."""
     probe_results = {
-        key.partition(" ")[0]: each for key, each in undo.health(run).all().items() if each.status != "new"
+        host: each for (host, _), each in sorted(journal.health_after_undo.items()) if each.status != "new"
     }
     healthy = [host for host, each in probe_results.items() if each.is_serving]
     leaders = [host for host, each in probe_results.items() if each.is_leader]
@@ -93,53 +121,58 @@ def _health(run: Run, restore: Restore) -> str:
     if healthy:
         others = [each.describe(host) for host, each in probe_results.items() if not each.is_serving]
         return "; ".join([f"Ensemble {restore.plan.ensemble} is healthy again on {listed(healthy)}", *others]) + "."
-    if undo.was_down(run, restore):
+    if undo.was_down(cluster, restore):
         return f"Ensemble {restore.plan.ensemble} wasn't healthy before the restore either."
     return f"No server of {restore.plan.ensemble} is known to be healthy. Check them with `mesosc status`."
 
 
-def _with_advice(run: Run, restore: Restore, lines: list[str], then: str) -> Summary:
-    if has_cause(run, HEAP):
-        return Summary([*lines, "This backup needs more memory."], f"raise `jvm {{ heap }}` in the cluster file {then}")
-    if has_cause(run, DATA):
-        alternative = unloadable.advice(run, restore.plan.time) or OTHER_COPIES
-        return Summary([*lines, "ZooKeeper can't load this archive, so don't restore it again."], alternative)
+def _with_advice(journal: Journal, restore: Restore, lines: list[str], then: str) -> Account:
+    if journal.has_cause(HEAP):
+        return Account([*lines, "This backup needs more memory."], f"raise `jvm {{ heap }}` in the cluster file {then}")
+    if journal.has_cause(DATA):
+        alternative = unloadable.advice(journal.candidates, restore.plan.time) or OTHER_COPIES
+        return Account([*lines, "ZooKeeper can't load this archive, so don't restore it again."], alternative)
     doubt = f"If the errors concern the data, {OTHER_COPIES}"
-    return Summary([*lines, doubt], f"correct the setting or the host in the errors {then}")
+    return Account([*lines, doubt], f"correct the setting or the host in the errors {then}")
 
 
-def _outcome(run: Run, restore: Restore) -> list[str]:
-    plan = restore.plan
-    # Only a dry run gets here during an undo, because restore_tasks.py fails a real run that finishes one.
-    if restore.is_undoing:
-        return []
-    was_already_restored = not restore.servers_before("finished")
-    if was_already_restored:
-        title = (
-            f"The backup from {plan.time} was already restored, so the data of {plan.ensemble} is left as it is. "
-            f"To restore it once more, and lose the writes since, add {restore.again_flag}"
-        )
-    elif run.scope.is_review:
-        title = f"Would restore ensemble {plan.ensemble} to {plan.time}."
-    else:
-        title = f"Restored ensemble {plan.ensemble} to {plan.time} in {elapsed_seconds(run)} s."
-    if run.scope.is_review:
-        # If nothing is left to do, no real run follows the dry run, so the dry run repeats the reminders. The run that
-        # restored the data may have been killed before it printed them.
-        reminders = _next_steps(restore) if was_already_restored else []
-        return [title, *reminders]
-    probe_results = {(host, plan.services[host]): each for host, each in final_probe_results(run).all().items()}
-    before = {key: each for key, each in run.cluster.probe_results.items() if plan.services.get(key[0]) == key[1]}
-    return [title, *_changes(run), *review.health_lines(run, {**before, **probe_results}), *_next_steps(restore)]
+def _outcome(
+    cluster: Cluster, progress: Progress, journal: Journal, notes: Notes, release: Release, restore: Restore
+) -> list[str]:
+    services = restore.plan.services
+    title = (
+        f"Restored ensemble {restore.plan.ensemble} to {restore.plan.time} in {elapsed_seconds(progress, release)} s."
+    )
+    title = title if restore.servers_before("finished") else _already_restored(restore)
+    before = {key: each for key, each in cluster.probe_results.items() if services.get(key[0]) == key[1]}
+    after = {(host, services[host]): each for host, each in journal.final_probe_results.items()}
+    return [
+        title,
+        *_changes(progress, journal, notes),
+        *review.health_lines(cluster, (), {**before, **after}),
+        *_next_steps(restore),
+    ]
 
 
-def _changes(run: Run) -> list[str]:
-    retired = finished(run, "retire").names()
+def _already_restored(restore: Restore) -> str:
+    return (
+        f"The backup from {restore.plan.time} was already restored, so the data of {restore.plan.ensemble} is left as it is. "
+        f"To restore it once more, and lose the writes since, add {restore.again_flag}"
+    )
+
+
+def _changes(progress: Progress, journal: Journal, notes: Notes) -> list[str]:
+    retired = journal.finished("retire")
     lines = [f"Removed the former servers on {listed(retired)}. Their data is still there."] if retired else []
-    lines += _by_line(finished(run, action).all() for action in SUMMARIZED)
-    if moved := [f"  {line}" for line in _by_line([moved_aside(run).all()])]:
+    lines += _by_line(journal.finished(action) for action in SUMMARIZED)
+    if moved := [f"  {line}" for line in _by_line([dict(sorted(journal.moved_aside.items()))])]:
         lines += ["The previous data was moved aside. Remove it when you no longer need it:", *moved]
-    return [*software_tasks.describe_done(run), *lines, *replaced_lines(run), *describe_done(run.finished_bundles())]
+    return [
+        *software_actions.describe_done(notes),
+        *lines,
+        *replaced_lines(progress, notes),
+        *describe_done(progress.finished_bundles()),
+    ]
 
 
 def _by_line(outputs: Iterable[Mapping[str, Sequence[str]]]) -> list[str]:
@@ -148,13 +181,13 @@ def _by_line(outputs: Iterable[Mapping[str, Sequence[str]]]) -> list[str]:
     return [f"{listed(each)}: {line}" for line, each in hosts.items()]
 
 
-def _advice(run: Run, restore: Restore) -> str:
-    if is_abandoned(run, restore):
+def _advice(progress: Progress, journal: Journal, restore: Restore) -> str:
+    if is_abandoned(progress, journal, restore):
         return "No server was stopped, and no data was changed. Correct the problem, and run the same command again."
     advice = (
         "Correct the problem, and run the same command again to resume. Until then, the ensemble may be unavailable."
     )
-    if finished(run, "swap").names():
+    if journal.finished("swap"):
         advice += f" If you change the cluster file or the installed version, begin anew with {restore.again_flag}"
     return advice
 

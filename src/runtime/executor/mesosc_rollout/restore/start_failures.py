@@ -2,16 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from typing import Literal, NamedTuple
 
 from ..facts.probe_result import words_after
-from ..run.run import Run, RunTable
 
 HEAP, DATA = "heap", "data"
 DataKind = Literal["restored", "previous"]
-
-_failures: RunTable[StartFailure] = RunTable("restore-start-failures")
 
 
 class StartFailure(NamedTuple):
@@ -22,22 +19,17 @@ class StartFailure(NamedTuple):
     logged: Sequence[str]
 
 
-def note(run: Run, host: str, data: DataKind, lines: Sequence[str]) -> list[str]:
-    """Stores the facts in a command's output, and returns the other lines."""
+def parse(host: str, data: DataKind, lines: Sequence[str]) -> tuple[StartFailure | None, list[str]]:
+    """The facts in a command's output, and the other lines."""
     failure = StartFailure(host, data, "".join(words_after("cause", lines)), words_after("logged", lines))
-    if failure.cause or failure.logged:
-        _failures(run).put(failure, f"{host} {data}")
-    return [line for line in lines if not line.startswith(("cause ", "logged ", "report "))]
+    others = [line for line in lines if not line.startswith(("cause ", "logged ", "report "))]
+    return failure if failure.cause or failure.logged else None, others
 
 
-def has_cause(run: Run, cause: str) -> bool:
-    return any(each.cause == cause for each in _failures(run).all().values())
-
-
-def describe(run: Run) -> list[str]:
+def describe(failures: Iterable[StartFailure]) -> list[str]:
     """The logged errors for the summary. For each cause, only the log of one server is shown."""
     excerpts: dict[tuple[DataKind, str], list[str]] = {}
-    for host, data, cause, logged in sorted(each for each in _failures(run).all().values() if each.logged):
+    for host, data, cause, logged in sorted(each for each in failures if each.logged):
         title = f"The first errors on {host} with the {data} data:"
         excerpts.setdefault((data, cause), [title, *(f"  {line}" for line in logged)])
     return [line for lines in excerpts.values() for line in lines]

@@ -3,13 +3,9 @@
 from __future__ import annotations
 
 import shlex
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime
 from typing import NamedTuple
-
-from ..run.run import Run, RunTable
-
-_candidates: RunTable[list[Candidate]] = RunTable("restore-candidates")
 
 
 class Candidate(NamedTuple):
@@ -19,31 +15,37 @@ class Candidate(NamedTuple):
     loadable: str
 
 
-def note(run: Run, host: str, lines: Sequence[str]) -> list[str]:
-    """Stores the verdict in a command's output, and returns the other lines."""
+class Verdict(NamedTuple):
+    candidates: list[Candidate] | None
+    """The server's other archives, if it can't load this one."""
+    warning: str
+    lines: list[str]
+    """The rest of the command's output."""
+
+
+def parse(host: str, lines: Sequence[str]) -> Verdict:
     catalog = [line.partition(" ")[2] for line in lines if line.partition(" ")[0] == "catalog"]
     rejected = {line.partition(" ")[2] for line in lines if line.startswith("rejected ")}
-    others = []
+    candidates, warning, others = None, "", []
     for line in lines:
         word, _, reason = line.partition(" ")
         if word == "unloadable":
-            _candidates(run).put(list(_archives_in(host, catalog, rejected)), host)
+            candidates = list(_archives_in(host, catalog, rejected))
         elif word == "unverified":
-            run.warnings.put(f"{host} couldn't check that ZooKeeper loads the backup: {reason}.", f"unverified {host}")
+            warning = f"{host} couldn't check that ZooKeeper loads the backup: {reason}."
         elif word not in ("catalog", "rejected"):
             others.append(line)
-    return others
+    return Verdict(candidates, warning, others)
 
 
-def advice(run: Run, time: str) -> str:
+def advice(candidates: Mapping[str, Sequence[Candidate]], time: str) -> str:
     """The next step if a server couldn't load the backup from `time`.
 
     The operator chose that time, so the closest archive is advised.
     """
-    listed = _candidates(run).all().values()
-    if not listed:
+    if not candidates:
         return ""
-    archives = [each for own in listed for each in own]
+    archives = [each for host in sorted(candidates) for each in candidates[host]]
     if any(each.loadable == "disagrees" for each in archives):
         return "some of the other archives disagree, so choose from all copies of the data: mesosc restore"
     # The other archives of a server with corrupt data probably have the same fault.

@@ -18,13 +18,14 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from ..cluster.cluster import Member
+from ..cluster.cluster import Cluster, Member
 from ..cluster.data_order import DataOrder
 from ..cluster.membership import quorum_in
 from ..facts.probe_result import ProbeResult, standalone_members
-from ..inputs.plan import Group, Step
+from ..inputs.plan import Group
 from ..inputs.records import Record
-from ..run.run import Run
+from ..work.progress import Progress
+from .release import Release
 
 MANUAL = 'If there is no advice above, or it doesn\'t help, see "No advice helps" in docs/rollout-failures.md.'
 
@@ -49,26 +50,31 @@ class Row(NamedTuple):
     state: str
 
 
-def describe(run: Run) -> list[str]:
+def describe(cluster: Cluster, progress: Progress, release: Release) -> list[str]:
     """The tables of all groups.
 
     There are none before the hosts are read, or while another run has the lock and may be changing them.
     """
-    if not run.cluster.is_complete or any(each.lock for each in run.cluster.facts.values()):
+    if not cluster.is_complete or any(each.lock for each in cluster.facts.values()):
         return []
-    lines = [line for group in run.plan.groups if group.voters for line in _table(run, group)]
+    lines = [
+        line for group in cluster.plan.groups if group.voters for line in _table(cluster, progress, release, group)
+    ]
     return [*lines, MANUAL] if lines else []
 
 
-def _table(run: Run, group: Group) -> list[str]:
+def _table(cluster: Cluster, progress: Progress, release: Release, group: Group) -> list[str]:
     """The table of one group; empty if its members are healthy, and agree on their voters and their data."""
-    seen = {host: _last_probe_result(run, host, group.service) for host in _hosts(run, group)}
+    seen = {
+        host: _last_probe_result(cluster, progress, release, host, group.service)
+        for host in _hosts(cluster, progress, group)
+    }
     order = DataOrder(
-        run.cluster.ownership.owner, group, {host: each or ProbeResult(UNKNOWN) for host, each in seen.items()}
+        cluster.ownership.owner, group, {host: each or ProbeResult(UNKNOWN) for host, each in seen.items()}
     )
-    members = run.cluster.members(group, seen)
+    members = cluster.members(group, seen)
     # A restore replaces the files without updating the members' records.
-    is_outdated = run.scope.is_restore and run.may_have_changed.get()
+    is_outdated = progress.work.is_restore and progress.may_have_changed
     voters = {each.host: UNKNOWN if is_outdated else _voters(each) for each in members}
     rows = [Row(host, own, _data(order, host), _state(order.probe_results[host])) for host, own in voters.items()]
     # A member that has yet to join, and whose files are still "new" (not deployed), isn't expected to run.
@@ -79,42 +85,37 @@ def _table(run: Run, group: Group) -> list[str]:
     lists = {each.voters for each in rows} - {UNKNOWN, NOT_DEPLOYED}
     if is_healthy and len(lists) <= 1 and len(set(order.ids.values())) <= 1:
         return []
-    return [f"The members of {run.plan.title(group)}, as last seen:", *_aligned([Row(*Row._fields), *rows])]
+    return [f"The members of {cluster.plan.title(group)}, as last seen:", *_aligned([Row(*Row._fields), *rows])]
 
 
-def _hosts(run: Run, group: Group) -> list[str]:
+def _hosts(cluster: Cluster, progress: Progress, group: Group) -> list[str]:
     """The members in the cluster file, and the other hosts that still have the service, or may have it."""
-    cluster = run.cluster
     # `own` has this cluster's services on the hosts that answered. `silent` has the existing members that didn't answer.
     deployed = [host for host, service in cluster.ownership.own if service == group.service]
-    silent = [host for host in map(run.plan.host, group.existing_members) if host not in cluster.facts]
+    silent = [host for host in map(cluster.plan.host, group.existing_members) if host not in cluster.facts]
     # The hosts that this run has already removed from the group are left out.
-    stops = [index for index, step in enumerate(_steps(run)) if step.group == group.name and step.kind.shrinks]
-    removed = {host for index in stops for host in run.done(index).names()}
+    stops = [index for index, step in enumerate(progress.steps) if step.group == group.name and step.kind.shrinks]
+    removed = {host for index in stops for host in progress.done(index)}
     return list(dict.fromkeys([*group.members, *(host for host in (*deployed, *silent) if host not in removed)]))
 
 
-def _last_probe_result(run: Run, host: str, service: str) -> ProbeResult | None:
-    facts = run.cluster.facts_of(host)
+def _last_probe_result(
+    cluster: Cluster, progress: Progress, release: Release, host: str, service: str
+) -> ProbeResult | None:
+    facts = cluster.facts_of(host)
     # Every host that can be reached answers the release of its lock, which precedes this table. A dry run takes no lock.
-    has_missed_release = not run.scope.is_review and run.lock_released.get(host) is None
-    if facts.unreachable or has_missed_release:
+    if facts.unreachable or release.has_missed(host):
         return ProbeResult("unreachable")
-    steps = [index for index, step in enumerate(_steps(run)) if step.service == service]
+    steps = [index for index, step in enumerate(progress.steps) if step.service == service]
     found = [
         # The probe of a voter that isn't deployed yet, which shows any data that is left on its host.
         facts.leftover_data.get(service),
-        run.cluster.data_probe_result(host, service),
-        *(each.probe_result for index in steps for each in run.probes(index).get() or () if each.host == host),
-        (run.final_health.get(host) or {}).get(service),
+        cluster.data_probe_result(host, service),
+        *(each.probe_result for index in steps for each in progress.probes.get(index, ()) if each.host == host),
+        release.probe_result(host, service),
     ]
     probe_results = [each for each in found if each]
     return max(probe_results, key=lambda each: each.time) if probe_results else None
-
-
-def _steps(run: Run) -> Sequence[Step]:
-    """There are no steps if the run failed before they were determined."""
-    return run.rollout.steps if run.remaining_steps.get() else ()
 
 
 def _voters(member: Member) -> str:

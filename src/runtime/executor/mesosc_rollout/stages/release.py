@@ -1,76 +1,86 @@
-"""Releases the lock, whether or not the run has failed.
-
-The selected nodes, which are those within --limit, run `release` first. `release_calls` then covers the other hosts.
-"""
+"""Releases the lock, whether or not the run has failed."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
+from dataclasses import dataclass, field
+from functools import cache
 
 from ..base.errors import UnreachableError
-from ..run import history
-from ..run.run import Run
-from ..run.task import Call, Task
+from ..cluster.cluster import Cluster
+from ..facts.probe_result import ProbeResult
+from ..hosts.connection import Label
+from ..hosts.host import Host
+from ..hosts.hosts import Hosts
+from ..work import history
+from ..work.progress import Progress
+
+RELEASE = Label("release")
 
 
-def release(close: Callable[[Task], Sequence[str]], task: Task) -> None:
-    """Releases the lock on one host.
+@dataclass(frozen=True)
+class Release:
+    time: float
+    replies: Mapping[str, bool] | None = None
+    """Whether the release has succeeded, for each host that has replied. None in a review, which takes no lock."""
+    health: Mapping[str, Mapping[str, ProbeResult]] = field(default_factory=dict)
+    """The probes that have followed the release, by host and service. A successful rollout needs none."""
 
-    `close` is the operation's last work under the lock, and returns the arguments for the release. After a successful rollout,
-    they are the cluster's name and ID, and its hosts, for the host to store: `["prod 1f0c9a2e", "z1", "192.0.2.1", …]`.
+    def has_missed(self, host: str) -> bool:
+        return self.replies is not None and host not in self.replies
+
+    def still_locked(self, hosts: frozenset[str]) -> list[str]:
+        return [] if self.replies is None else sorted(host for host in hosts if not self.replies.get(host))
+
+    def probe_result(self, host: str, service: str) -> ProbeResult | None:
+        return self.health.get(host, {}).get(service)
+
+
+def release_locks(
+    hosts: Hosts, cluster: Cluster, progress: Progress, locked: frozenset[str], close: Callable[[Host], Sequence[str]]
+) -> Release:
+    """`close` is the operation's last work on a host, and returns the arguments for the release.
+
+    After a successful rollout, they are the cluster's name and ID, and its hosts, for the host to store:
+    `["prod 1f0c9a2e", "z1", "192.0.2.1", …]`.
     """
-    run = task.run
-    if run.scope.is_review or not run.may_hold_lock.get(task.host.name):
-        return
-    words: Sequence[str] = ()
-    try:
-        words = () if run.cluster.facts_of(task.host.name).unreachable else close(task)
-    finally:
-        _release_lock(task, words)
-    # A failure without a step, such as a refusal before the first one, isn't the result of a step's changes.
-    has_failed_step = any(each.step is not None for each in run.failures.all().values())
-    has_failed_restore = run.scope.is_restore and run.has_failed and run.may_have_changed.get()
-    if run.scope.maintenance or run.interrupted.get() or has_failed_step or has_failed_restore:
-        _probe_for_summary(task)
+    replies: dict[str, bool] = {}
+    health: dict[str, dict[str, ProbeResult]] = {}
+    # All hosts store the same line for their history. The first host's `close` can still change the outcome in it.
+    final_line = cache(lambda: history.final_line(cluster, progress, hosts.clock.now()))
 
+    def release(host: Host) -> None:
+        words: Sequence[str] = ()
+        try:
+            words = () if cluster.facts_of(host.name).unreachable else close(host)
+        finally:
+            # A remaining lock is no reason to fail a finished run.
+            with suppress(UnreachableError):
+                replies[host.name] = (
+                    host.call("", "release", *words, variables={"deployment": final_line()}).status == 0
+                )
+        if host.name in replies and _is_health_outdated(progress):
+            services = [group.service for group in cluster.plan.groups if host.name in group.members]
+            health[host.name] = {service: host.probe(service) for service in services}
 
-def release_calls(run: Run) -> list[Call]:
-    """The calls that release the hosts that aren't selected nodes.
-
-    If any host may keep its lock, a few nodes also record that this run has ended. After the removal of the server at 192.0.2.3,
-    the result is `Call("release", "192.0.2.3")`, followed by `Call("note_release", …)` for three nodes.
-    """
-    if run.scope.is_review:
-        return []
-    facts, selected = run.cluster.gathered_facts.all(), set(run.scope.hosts)
-    calls = [Call("release", host) for host in facts if host not in selected and run.may_hold_lock.get(host)]
-    released = run.lock_released.all()
-    may_be_locked = any(not released.get(host) for host in facts if host in selected or facts[host].unreachable)
-    # The `calls` haven't run yet, and may fail too. If all succeed, `note_release` does nothing.
-    recorders = [host for host in run.plan.nodes if released.get(host)][:3] if may_be_locked or calls else []
-    return [*calls, *(Call("note_release", host) for host in recorders)]
-
-
-def note_release(task: Task) -> None:
-    """Records that this run has ended, so that the next run can take over a lock that this one couldn't remove."""
-    run = task.run
-    if not all(run.lock_released.get(host) for host in run.cluster.gathered_facts.names()):
+    def note_release(host: Host) -> None:
         with suppress(UnreachableError):
-            task.host.call("", "note_release")
+            host.call("", "note_release")
+
+    nodes = progress.selection.nodes
+    hosts.on_each([host for host in nodes if host in locked], RELEASE, release, despite_failure=True)
+    recorders = [host for host in cluster.plan.nodes if replies.get(host)][:3]
+    hosts.on_each(sorted(locked.difference(nodes)), RELEASE, release, despite_failure=True)
+    # If any host may keep its lock, a few nodes record that this run has ended, so that the next one can take the lock over.
+    if not all(replies.get(host) for host in cluster.gathered_facts):
+        hosts.on_each(recorders, RELEASE, note_release, despite_failure=True)
+    return Release(hosts.clock.now(), replies, health)
 
 
-def _release_lock(task: Task, words: Sequence[str]) -> None:
-    """Releases the lock. An unreachable host is ignored, because a remaining lock is no reason to fail a finished run."""
-    with suppress(UnreachableError):
-        # The command belongs to no service, so the name is empty. It also adds the run's outcome to the host's history.
-        reply = task.host.call("", "release", *words, variables={"deployment": history.final_line(task.run)})
-        task.run.lock_released.put(reply.status == 0, task.host.name)
-
-
-def _probe_for_summary(task: Task) -> None:
-    """Probes the host's services again, because the last health check predates the failure, the rollback or the stop."""
-    run, host = task.run, task.host
-    services = [group.service for group in run.plan.groups if host.name in group.members]
-    if run.lock_released.get(host.name) is not None:
-        run.final_health.put({service: host.probe(service) for service in services}, host.name)
+def _is_health_outdated(progress: Progress) -> bool:
+    """Whether the last health check predates a failure, a rollback or a stop."""
+    # A failure without a step, such as a refusal before the first one, isn't the result of a step's changes.
+    has_failed_step = any(each.step is not None for each in progress.failures.all)
+    has_failed_restore = progress.work.is_restore and bool(progress.failures) and progress.may_have_changed
+    return progress.work.operation == "maintenance" or progress.is_interrupted or has_failed_step or has_failed_restore

@@ -2,48 +2,52 @@
 
 from __future__ import annotations
 
-from ..base.store import Table
-from ..base.wording import listed
+from collections.abc import Sequence
+
+from ..base.wording import by_key, listed
+from ..cluster.cluster import Cluster
+from ..hosts.connection import Label
+from ..hosts.host import Host
+from ..hosts.hosts import Hosts
 from ..inputs.plan import started_by
-from ..run import review
-from ..run.run import Run
-from ..run.task import Result, Task
+from ..work.notes import Notes
+from ..work.work import Entry, Work
 
 
-def plan(run: Run) -> list[review.Entry]:
-    started = started_by(run.rollout.steps)
-    selected = set(run.rollout.selected)
+def entries(cluster: Cluster, work: Work) -> list[Entry]:
+    started, selected = started_by(work.steps), set(work.selection.nodes)
     found: dict[str, list[str]] = {}
-    for group in [group for group in run.plan.groups if run.is_tagged(group.service)]:
+    for group in [group for group in cluster.plan.groups if work.selection.is_tagged(group.service)]:
         for host in group.members:
-            is_disabled = host in selected and group.service in run.cluster.facts_of(host).disabled_services
+            is_disabled = host in selected and group.service in cluster.facts_of(host).disabled_services
             if is_disabled and (host, group.service) not in started:
                 found.setdefault(group.service, []).append(host)
     return [
-        review.Entry("enable", service, tuple(own), f"{service}: enable at boot on {listed(own)}, without a restart")
+        Entry("enable", service, tuple(own), f"{service}: enable at boot on {listed(own)}, without a restart")
         for service, own in found.items()
     ]
 
 
-def hosts(run: Run) -> list[str]:
-    """The hosts with a service to enable, of which there are usually none."""
-    if not run.may_change_hosts:
+def enable_services(hosts: Hosts, work: Work, notes: Notes) -> None:
+    """Contacts only the hosts with a service to enable, of which there are usually none."""
+    due = by_key((host, entry) for entry in work.entries_for("enable") for host in entry.hosts)
+
+    def enable(host: Host) -> Sequence[str]:
+        for service in [entry.subject for entry in due[host.name]]:
+            host.checked(host.call("", "enable_at_boot", service), f"Enabling {service} failed")
+            notes.enabled.append((host.name, service))
         return []
-    return list(dict.fromkeys(host for entry in review.entries(run, "enable") for host in entry.hosts))
+
+    def report(name: str) -> None:
+        begun = [hosts.events.begin(work.place_of(entry), [name], "enable at boot") for entry in due[name]]
+        attempt = hosts.on(name, Label("preparation"), enable)
+        for each in begun:
+            each.end(name, attempt)
+
+    hosts.in_parallel([] if hosts.failures else list(due), report)
 
 
-def enable(task: Task) -> Result:
-    host = task.host
-    for service in [entry.subject for entry in review.entries(task.run, "enable") if host.name in entry.hosts]:
-        host.checked(host.call("", "enable_at_boot", service), f"Enabling {service} failed")
-        _enabled(task.run, service).put(True, host.name)
-    return {"changed": True}
-
-
-def describe_done(run: Run) -> list[str]:
-    done = {entry.subject: sorted(_enabled(run, entry.subject).names()) for entry in review.entries(run, "enable")}
-    return [f"Enabled {service} at boot on {listed(own)}." for service, own in done.items() if own]
-
-
-def _enabled(run: Run, service: str) -> Table[bool]:
-    return Table(run.store, f"enabled-{service}")
+def describe_done(work: Work, notes: Notes) -> list[str]:
+    done = by_key((service, host) for host, service in sorted(notes.enabled))
+    services = [entry.subject for entry in work.entries_for("enable") if entry.subject in done]
+    return [f"Enabled {service} at boot on {listed(done[service])}." for service in services]

@@ -9,13 +9,11 @@ from typing import TypedDict
 
 from mesosc_rollout.base.errors import RolloutError
 from mesosc_rollout.base.options import Options
-from mesosc_rollout.driver import Adapter
+from mesosc_rollout.hosts.adapter import Adapter, Difference, Event
+from mesosc_rollout.hosts.connection import Connection
 from mesosc_rollout.inputs.compiled_output import CompiledOutput
 from mesosc_rollout.playbook.report import Report
-from mesosc_rollout.playbook.request import Request, run
-from mesosc_rollout.run.connection import Connection
-from mesosc_rollout.run.task import Difference
-from mesosc_rollout.stages.runner import Event
+from mesosc_rollout.playbook.request import Flags, run
 
 from .connection import AnsibleConnection
 from .inventory import FormerHost, former_hosts
@@ -41,12 +39,12 @@ class Outcome(TypedDict):
 
 
 class AnsibleAdapter(Adapter):
-    def __init__(self, compiled: CompiledOutput, hosts: Mapping[str, AnsibleHost], request: Request) -> None:
+    def __init__(self, compiled: CompiledOutput, hosts: Mapping[str, AnsibleHost], flags: Flags) -> None:
         super().__init__(compiled)
-        self._hosts, self._first = hosts, hosts[request.limit[0]]
-        self.pool = Pool({name: each.connection for name, each in hosts.items()}, min(request.forks, len(hosts)))
+        self._hosts, self._first = hosts, hosts[flags.limit[0]]
+        self.pool = Pool({name: each.connection for name, each in hosts.items()}, min(flags.forks, len(hosts)))
         self.terminal = Terminal(self.pool.kill)
-        self.report = Report(Options(self.variable), self.terminal.show, is_check=request.is_check)
+        self.report = Report(Options(self.variable), self.terminal.show, is_check=flags.is_check)
         self.unknown_hosts: set[str] = set()
 
     def connect(self, host: str) -> Connection:
@@ -69,11 +67,11 @@ class AnsibleAdapter(Adapter):
         self.report.add(event)
 
 
-def execute(compiled: CompiledOutput, hosts: Mapping[str, AnsibleHost], request: Request) -> Outcome:
+def execute(compiled: CompiledOutput, hosts: Mapping[str, AnsibleHost], flags: Flags) -> Outcome:
     """After an interruption, this prints the summary and exits the process, because Ansible no longer reads any result."""
-    adapter = AnsibleAdapter(compiled, hosts, request)
+    adapter = AnsibleAdapter(compiled, hosts, flags)
     try:
-        run(adapter, request)
+        run(adapter, flags)
     finally:
         adapter.pool.close()
     report = adapter.report
