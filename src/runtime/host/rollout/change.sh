@@ -33,15 +33,14 @@
 # After the change, the directory is renamed to SERVICE.undo until the end of the run, and also holds the previous records.
 #: environment backup_id drain_seconds fresh imported probed probed_id resync undrained
 #: reads began data directories identity_file last_state load_image may_lack_flock owner probed program records rewritten service
-#: reads services state_before stopped switched_off work
-#: sets agent_id began down_since former_directories fresh outcome resumed retired service since state_before stopped work
-#: internal initial_fresh
+#: reads services switched_off work
+#: sets began down_since fresh outcome resumed service since work
 
 # The data moves from $current_directories to $directories. $former_directories only differs from $current_directories after an
 # interrupted run. `abort_change` exits.
 change() {
-  local problem owner=$1 work=$service.change began state_before="" agent_id initial_fresh former_directories current_directories stopped="" resumed="" since="" outcome="" last_state down_since
-  local retired="" backup_script
+  local problem owner=$1 work=$service.change began state_before agent_id initial_fresh former_directories current_directories
+  local stopped_others resumed="" retired="" since="" outcome="" last_state down_since backup_script
   read_backup_script
   # The change finishes even if the playbook is killed.
   trap '' HUP PIPE
@@ -49,36 +48,37 @@ change() {
   ! is_held_for_restore || refuse_restore "A restore of $service was interrupted on this host. Run it again to finish it."
   refuse_replaced_data
   [ ! -e "$work/former.tar" ] || resumed=yes
-  problem=$(begin 2>&1) || abort_change "$problem"
-  read_beginning
+  problem=$(begin 2>&1) || abort_change "$problem" 1 ""
+  { read -r began; read -r state_before; read -r agent_id; read -r initial_fresh; } <"$work/began"
+  agent_id=$(identity_to_keep "$agent_id")
   # A member that began to rejoin with its data keeps it, even if this run says fresh=True. Since the interruption, it may have
   # acknowledged writes that only one other member has.
   [ "$initial_fresh" != kept ] || [ "${resync-}" = True ] || fresh=kept
-  refuse_data_loss
-  problem=$(pull_image 2>&1) || abort_change "$problem"
+  refuse_data_loss "$initial_fresh"
+  problem=$(pull_image 2>&1) || abort_change "$problem" 1 "$state_before"
   # This completes or abandons an interrupted move of the data. It fails if the service has used both copies since.
-  problem=$(settle_switch 2>&1) || abort_change "$problem" $?
+  problem=$(settle_switch 2>&1) || abort_change "$problem" $? "$state_before"
   former_directories=$(with_deployed_variables print_directories) current_directories=$(data_directories)
   down_since=$SECONDS
-  problem=$(save 2>&1 && add_boot_hook 2>&1) || abort_change "$problem" $?
+  problem=$(save 2>&1 && add_boot_hook 2>&1) || abort_change "$problem" $? "$state_before"
   # With $drain_seconds, this shuts down an agent and its tasks.
   retire || exit 2
   retired=${drain_seconds:+yes}
-  problem=$(stop_predecessor 2>&1 && stop_for_backup 2>&1) || abort_change "$problem" $?
+  problem=$(stop_predecessor 2>&1 && stop_for_backup 2>&1) || abort_change "$problem" $? "$state_before" "$retired"
   if [ -n "${backup_id-}" ]; then
-    problem=$(back_up_stopped 2>&1) || { report_fact backup-failed && abort_change "$problem"; }
+    problem=$(back_up_stopped 2>&1) || { report_fact backup-failed && abort_change "$problem" 1 "$state_before" "$retired"; }
     cat "$work/backup"
   fi
-  problem=$(put_in_place 2>&1) || abort_change "$problem" $?
+  problem=$(put_in_place "$former_directories" "$current_directories" 2>&1) || abort_change "$problem" $? "$state_before" "$retired"
   # The start guard keeps a paused service from starting with its previous files.
   rm -f "$service.paused"
   [ "${resync-}" != True ] || allow_start
-  stop_others
-  # `has_taken_over` fails if the predecessor is back, and has answered the health check in place of the new service.
-  if restart_cleanly && await "$([ "${fresh-}" = True ] || echo "$agent_id")" && has_version && has_taken_over; then
-    finish
+  stopped_others=$(stop_others "$state_before")
+  # `verify_takeover` fails if the predecessor is back, and has answered the health check in place of the new service.
+  if restart_cleanly && await "$([ "${fresh-}" = True ] || echo "$agent_id")" && has_version && verify_takeover; then
+    finish "$state_before" "$former_directories"
   else
-    fail_and_roll_back
+    fail_and_roll_back "$state_before" "$agent_id" "$former_directories" "$stopped_others"
   fi
 }
 
@@ -110,10 +110,9 @@ describe_beginning() {
   date +%Y%m%d-%H%M%S && echo "${probed:-$(with_deployed_variables state)}" && echo "$(with_deployed_variables identity)" && echo "${fresh-}"
 }
 
-read_beginning() {
-  { read -r began; read -r state_before; read -r agent_id; read -r initial_fresh; } <"$work/began"
-  # An agent that was retired doesn't get its ID back.
-  if [ -n "${drain_seconds-}" ]; then agent_id=; elif [ -n "$agent_id" ]; then agent_id=$(bare_identity "$agent_id"); fi
+# Prints the ID that an agent has to keep, if it had the identity $1. An agent that was retired doesn't get its ID back.
+identity_to_keep() {
+  [ -n "${drain_seconds-}" ] || [ -z "$1" ] || bare_identity "$1"
 }
 
 # The change would store the cluster's ID with the data, so no later run could detect that the data is foreign.
@@ -123,8 +122,9 @@ refuse_replaced_data() {
   exit 2
 }
 
-# Refuses to discard the data of a running service. A resumed change has already passed this check.
+# Refuses to discard the data of a running service. A resumed change has already passed this check, if it began with fresh=True ($1).
 refuse_data_loss() {
+  local initial_fresh=$1
   if [ "${fresh-}" != True ] || [ -z "$data" ]; then return; fi
   if [ "${resync-}" = True ]; then refuse_resync; return; fi
   if [ -e "$work/former.tar" ] && [ "$initial_fresh" = True ]; then return; fi
@@ -205,8 +205,9 @@ is_same() {
   [ -L "$1" ] && [ -L "$2" ] && [ "$(readlink "$1")" = "$(readlink "$2")" ]
 }
 
+# put_in_place FORMER_DIRECTORIES CURRENT_DIRECTORIES
 put_in_place() {
-  local result
+  local former_directories=$1 current_directories=$2 result
   # In the first rollout (no .files), a package's init script may have started the daemon. If only that script can stop it, this
   # must happen before the script is replaced, because the generated one may use a different PID file.
   if [ ! -e "$service.files" ] && is_running && depends_on_stop_command; then stop_and_wait && await_free_port || return; fi
@@ -270,22 +271,24 @@ recall_identity() {
   cp -aT --remove-destination "$work/identity" "$identity_file"
 }
 
-# Stops services that their packages started. On a new host, they would join this cluster with the packages' settings.
+# stop_others STATE_BEFORE: stops and prints the services that their packages started. On a new host, they would join this cluster
+# with the packages' settings.
 stop_others() {
   # $switched_off has the package's other services, which must not run here. $services has all services of this node.
   local other others=${switched_off-}
-  ! is_new_host || others="$others ${services-}"
+  ! is_new_host "$1" || others="$others ${services-}"
   for other in $others; do
     # A predecessor is only stopped at the turn of its own service.
     ! is_predecessor_name "$other" || continue
     if [[ " $service ${undrained-} " == *" $other "* ]] || ! service=$other is_running; then continue; fi
     service=$other stop_now
-    stopped="$stopped $other"
+    echo "$other"
   done
 }
 
+# is_new_host STATE_BEFORE
 is_new_host() {
-  local program
+  local state_before=$1 program
   for program in *.program; do [ "$program" = "$service.program" ] || return; done
   [ "$state_before" = new ] && [ -z "${imported-}" ]
 }
@@ -310,9 +313,9 @@ start_or_explain() {
   return "$status"
 }
 
-# The service is healthy, so its new files become the target of future rollbacks.
+# finish STATE_BEFORE FORMER_DIRECTORIES: the service is healthy, so its new files become the target of future rollbacks.
 finish() {
-  local revertible=""
+  local state_before=$1 former_directories=$2 revertible=""
   if is_healthy "$state_before" && [ "${fresh-}" != True ] && ! cmp -s "$service.tar" "new/$service.tar"; then revertible=yes; fi
   register_or_warn
   echo "$since" >"$work/since"

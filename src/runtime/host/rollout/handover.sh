@@ -192,8 +192,8 @@ describe_respawn() {
   echo "Disable that loop, watchdog or management agent on this host, and [[again]]."
 }
 
-# Whether the generated service has taken over. It hasn't if the predecessor is back, and answers the health check in its place.
-has_taken_over() {
+# Fails, and sets $outcome, if the predecessor is back. It would answer the health check in place of the generated service.
+verify_takeover() {
   local again
   again=$(predecessor_pid) || return 0
   outcome=$(describe_respawn "$again") advice=""

@@ -24,7 +24,7 @@
 # `keep_previous`, so the restore can't be undone.
 #: environment restore
 #: reads epoch outcome phase records restored_mark restoring service since staged
-#: sets agent_id backup down_since epoch identifies outcome reason restoring resumed service work
+#: sets backup down_since epoch identifies outcome reason restoring resumed service work
 #: internal state
 
 kept_records="facts files tar next.tar owner program ended data change predecessor"
@@ -168,7 +168,7 @@ revert_files() {
 }
 
 restore_restart() {
-  local since outcome="" agent_id="" down_since=$SECONDS
+  local since outcome="" down_since=$SECONDS
   open_undo "$@"
   require_phase reverted undone
   [ "$phase" = reverted ] || end_restore_command
@@ -177,7 +177,7 @@ restore_restart() {
   # The service is only started if it was deployed here, or ran as an imported daemon. With `identifies=''`, it needs no agent ID.
   if [ ! -e "$service.paused" ] && ! is_out_of_service && { [ -e "$service.files" ] || had_predecessor; }; then
     register_or_warn
-    is_daemon_running || outcome=$(identifies='' with_deployed_variables start_previous)
+    is_daemon_running || outcome=$(identifies='' with_deployed_variables start_previous "")
   fi
   record_phase undone
   rm -rf "$restoring/previous" "$restoring/reverting"

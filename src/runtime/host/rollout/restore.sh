@@ -25,7 +25,7 @@
 # Locals that seem unused, such as $owner, $began and $resumed, are for the functions of change.sh, which these commands reuse.
 #: environment data_id
 #: reads backup directories epoch last_state outcome records restoring rewritten service since stamp user
-#: sets backup down_since epoch logs owner phase probed restored_mark restoring resumed snapshots staged state_before stopped work
+#: sets backup began down_since epoch logs owner phase probed restored_mark restoring resumed snapshots staged work
 
 # The suffix of the directories with the unpacked backup.
 staged=.mesosc-restore
@@ -184,17 +184,17 @@ hold_for_restore() {
 
 # A package that was installed since the last command may have started the service again, or one under another name.
 stop_for_restore() {
-  local problem state_before="" stopped=""
+  local problem state_before=""
   # If the service was never deployed here, `stop_others` may stop all services that the packages have started.
   [ -e "$service.files" ] || state_before=new
   problem=$(stop_and_wait 2>&1) || fail_restore "$service could not be stopped:" "$problem"
-  stop_others
+  stop_others "$state_before" >/dev/null
   # A process outside the service could be writing to the data.
   is_port_freed_within 30 || fail_restore "$service is stopped, but:" "Its $(describe_port_holder)."
 }
 
 restore_swap() {
-  local problem owner=$3 began state_before agent_id initial_fresh resumed=""
+  local problem owner=$3 began resumed=""
   open_restore "$1" "$2"
   require_phase stopped swapping swapped started finished
   [[ $phase == stopped || $phase == swapping ]] || { print_previous_data; end_restore_command; }
@@ -241,13 +241,12 @@ list_previous_data() {
 deploy_planned_files() {
   local problem path
   [ ! -e "$work/former.tar" ] || resumed=yes
-  # `begin` records the start time and this state instead of running a health check. `read_beginning` loads that time for
-  # `keep_replaced`.
+  # `begin` records the start time and this state instead of running a health check. `keep_replaced` needs that time.
   problem=$(probed=paused begin 2>&1 && save 2>&1 && place "new/$service.tar" 2>&1) ||
     fail_restore "The new files of $service could not be put in place:" "$problem"
   # With dynamic reconfiguration, a server would resume an unfinished membership change from this file.
   for path in ${rewritten-}; do [ ! -e "$path.dynamic.next" ] || mv -f "$path.dynamic.next" "$restoring/" || exit 4; done
-  read_beginning
+  read -r began <"$work/began"
   register_or_warn
   keep_replaced || exit 4
   problem=$(commit_records 2>&1 && rm "$work/former.tar" 2>&1 && rm -rf "$work" 2>&1) || fail_restore "$records can't be written:" "$problem"

@@ -17,9 +17,12 @@ print_identity_file() {
 # Unlike `identity`, this also works for an agent that is down, or doesn't answer.
 stored_identity() {
   local target
-  # The variable is empty for other services. The shared script describes no service, so there it is unset, and the stored
-  # variables decide.
-  [ -n "${identity_file-unknown}" ] && target=$(readlink "$(deployed_identity_file)") && echo "${target##*/}"
+  may_be_agent && target=$(readlink "$(deployed_identity_file)") && echo "${target##*/}"
+}
+
+# A service's own script sets $identity_file, to nothing unless it is an agent. tasks/host.sh serves all services, and leaves it unset.
+may_be_agent() {
+  [ -n "${identity_file-unset}" ]
 }
 
 # Callers run this for every service, so it does nothing unless the executor has requested it with $drain_seconds, the time limit.

@@ -1,46 +1,58 @@
-# Restores the previous files of a service. These functions share the variables of `change` (change.sh):
+# Restores the previous files of a service after `change` (change.sh). These arguments recur:
 #
-#   state_before   a healthy state, `starting`, `restarting`, `refused` or `unknown`, or else `new` (never deployed), `stopped` or
-#                  `paused` (stopped by the rollout). It is empty if the change has failed before it could record that state.
-#   last_state     the state with the new files; `outcome` describes the failure, and `advice` may say what to do
-#   fresh          True if the service joins as a new member, so that its earlier data was moved aside
-#   data           empty for a service without data
-#   agent_id       the ID that an agent has to keep; with `identifies`, it has to have any ID
-#   retired        the agent was shut down together with its tasks
-#   resumed        an earlier run began this change, so the files in place may not be the previous ones
-#   stopped        the other services that the change has stopped
+#   STATE_BEFORE         a healthy state, `starting`, `restarting`, `refused` or `unknown`, or else `new` (never deployed), `stopped`
+#                        or `paused` (stopped by the rollout)
+#   AGENT_ID             the ID that an agent has to keep, if any
+#   FORMER_DIRECTORIES   where the previous files expect the data
+#   OTHERS               the other services that the change has stopped
+#
+# The command's exit status tells the executor the result:
+#
+#   1   rolled back, and as before           3   not healthy with the previous files either   5   its health is unknown
+#   2   `revert` has nothing to go back to   4   the files couldn't be changed
+#
+# $fresh is True if the service joins as a new member, so that its earlier data was moved aside. $data is empty for a service without
+# data, and $resumed is set if an earlier run began this change. The predecessor is an imported daemon (handover.sh).
 #: environment fresh
-#: reads advice agent_id data directories former_directories fresh last_state outcome records resumed retired service
-#: reads since state_before stopped user work
-#: sets deadline down_since identifies resumed service silent_deadline work
+#: reads advice data directories fresh last_state outcome records resumed service since user work
+#: sets began deadline down_since identifies resumed service silent_deadline work
 
 advice=""
 
-# Rolls back a service that isn't healthy with its new files. Exits with 1 if it is as before, with 3 if it isn't healthy with the
-# previous files either, and with 5 if its health is unknown.
+# fail_and_roll_back STATE_BEFORE AGENT_ID FORMER_DIRECTORIES OTHERS: the service isn't healthy with its new files. `await` has left
+# its $last_state, the reason in $outcome, and perhaps $advice. $since is the position of its log at the restart.
 fail_and_roll_back() {
-  local status=1 result=0 verdict="is not healthy" is_unknown=false
-  # If the predecessor has come back, this sets $outcome to say so.
-  has_taken_over
+  local state_before=$1 rollback_result verdict="is not healthy" is_unknown=false
+  # A predecessor that has come back is the better explanation.
+  verify_takeover
   if may_serve "${last_state-}"; then verdict="can't be checked" is_unknown=true; fi
   echo "$service $verdict with its new files. $outcome"
   print_logged "$since"
-  # This rollback would leave a member stopped, or discard the writes that it has acknowledged.
-  if $is_unknown && [[ ${fresh-} == True || $state_before =~ new|stopped|paused ]] && [ -n "$data" ]; then
+  if $is_unknown && rollback_would_lose_member "$state_before"; then
     echo "It keeps running, because clients or other members may already depend on it."
     exit 5
   fi
-  roll_back || result=$? status=3
+  roll_back "$@"
+  rollback_result=$?
   # The service was healthy before the change, but now can't be checked even with its previous files.
-  if $is_unknown && [ $result = 5 ] && is_healthy "$state_before"; then
+  if $is_unknown && [ $rollback_result = 5 ] && is_healthy "$state_before"; then
     echo "The check fails with both sets of files, so the change may not be at fault."
     exit 5
   fi
   # If the previous files work, the data is intact, and only the new version or settings can't read it.
-  if { [ $status = 3 ] || ! is_healthy "$state_before"; } && log_since "$since" | shows_corruption; then report_fact corrupt
+  if { [ $rollback_result != 0 ] || ! is_healthy "$state_before"; } && log_since "$since" | shows_corruption; then report_fact corrupt
   elif [ -n "$advice" ]; then echo "$advice"
   fi
-  exit $status
+  if [ $rollback_result = 0 ]; then exit 1; else exit 3; fi
+}
+
+# Whether a rollback to the state $1 would leave a member stopped, or discard the writes that it has acknowledged.
+rollback_would_lose_member() {
+  [ -n "$data" ] && { [ "${fresh-}" = True ] || was_stopped "$1"; }
+}
+
+was_stopped() {
+  [[ $1 =~ new|stopped|paused ]]
 }
 
 # Whether the service listens, although its state $1 says nothing about its health.
@@ -50,7 +62,7 @@ may_serve() {
 
 # Undoes a change that has succeeded on this host, because the step has failed elsewhere.
 revert() {
-  local problem kind work=$service.change began state_before agent_id initial_fresh former_directories stopped="" resumed="" outcome="" last_state down_since=$SECONDS
+  local problem kind work=$service.change began state_before agent_id resumed="" outcome="" last_state down_since=$SECONDS
   trap '' HUP PIPE
   open_records
   # From here on, this looks like an interrupted change to the next run.
@@ -58,23 +70,22 @@ revert() {
   for kind in tar files facts; do
     if [ -e "$work/records/$kind" ]; then write_atomically "$service.$kind" cat "$work/records/$kind"; else rm -f "$service.$kind"; fi || exit 4
   done
-  # This loads $state_before and $agent_id, as `change` has recorded them. It also sets $began and $initial_fresh, which are
-  # therefore local.
-  read_beginning
-  former_directories=$(with_deployed_variables print_directories)
-  roll_back || exit 3
+  { read -r began; read -r state_before; read -r agent_id; } <"$work/began"
+  roll_back "$state_before" "$(identity_to_keep "$agent_id")" "$(with_deployed_variables print_directories)" "" || exit 3
   report current_state
 }
 
-# Returns 2 if the previous files can't be put back, 1 if the service isn't as healthy with them as before, and 5 if that is unknown.
+# roll_back STATE_BEFORE AGENT_ID FORMER_DIRECTORIES OTHERS: returns 2 if the previous files can't be put back, 1 if the service
+# isn't as healthy with them as before, and 5 if that is unknown.
 roll_back() {
+  local state_before=$1 agent_id=$2 former_directories=$3 others=$4 problem other result=0
   # The deadlines of `await` leave time for a rollback, so they are turned off for the rollback itself.
-  local problem other result=0 deadline=0 silent_deadline=0
+  local deadline=0 silent_deadline=0
   stop_now
   [ "$state_before" != paused ] || : >"$service.paused"
-  if ! problem=$(restore_files 2>&1); then
-    # The service was stopped above, so it is started with whichever files are in place.
-    restart
+  if ! problem=$(restore_files "$former_directories" 2>&1); then
+    # A service that was running is started with whichever files are in place.
+    was_stopped "$state_before" || restart
     explain "The rollback has failed. The previous files are in $records/$work/former.tar" "$problem"
     return 2
   fi
@@ -84,7 +95,7 @@ roll_back() {
   [ "$state_before" = paused ] || enable_predecessor
   # A generated SysV script is registered again to start at boot.
   register_or_warn
-  for other in $stopped; do service=$other restart; done
+  for other in $others; do service=$other restart; done
   case $state_before in
     new | stopped | paused) echo "Rolled back; the service is stopped, as before." ;;
     starting | restarting)
@@ -92,23 +103,24 @@ roll_back() {
       echo "Rolled back; the service wasn't healthy before either."
       result=1
       ;;
-    *) await_previous || result=$? ;;
+    *) await_previous "$state_before" "$agent_id" || result=$? ;;
   esac
   forget_attempt
   return $result
 }
 
-# Also moves the data back to its previous directories. A new member instead gets back the data that was set aside.
+# Also moves the data back to the directories $1. A new member instead gets back the data that was set aside.
 restore_files() {
-  if [ "${fresh-}" != True ]; then place_and_move "$work/former.tar" "$directories" "$former_directories"; return; fi
+  if [ "${fresh-}" != True ]; then place_and_move "$work/former.tar" "$directories" "$1"; return; fi
   place "$work/former.tar" && undo_start_empty
 }
 
+# await_previous STATE_BEFORE AGENT_ID
 await_previous() {
-  local since outcome result=1 verdict="is not healthy with its previous files either"
+  local state_before=$1 agent_id=$2 since outcome result=1 verdict="is not healthy with its previous files either"
   since=$(log_position)
-  # An agent that had an ID must get it back ($agent_id). One that had none isn't required to get one with its previous files.
-  if outcome=$(identifies='' with_deployed_variables start_previous); then
+  # An agent that had an ID must get it back. One that had none isn't required to get one with its previous files.
+  if outcome=$(identifies='' with_deployed_variables start_previous "$agent_id"); then
     echo "Rolled back; the service is healthy."
     return
   fi
@@ -122,21 +134,23 @@ await_previous() {
   return $result
 }
 
+# start_previous AGENT_ID
 start_previous() {
-  if had_predecessor; then start_predecessor; else restart_cleanly; fi && await "$agent_id" && return
+  if had_predecessor; then start_predecessor; else restart_cleanly; fi && await "$1" && return
   echo "$outcome"
   return 1
 }
 
-# abort_change PROBLEM [STATUS]: the new files aren't in place. STATUS is 99 if the previous ones aren't complete either, and 98 if
-# the service must stay stopped.
+# abort_change PROBLEM STATUS STATE_BEFORE [RETIRED]: the new files aren't in place. STATUS is 99 if the previous ones aren't complete
+# either, and 98 if the service must stay stopped. STATE_BEFORE is empty if the change hasn't even recorded it. With RETIRED, the agent
+# was shut down together with its tasks.
 abort_change() {
-  local problem=$1 status=${2-} now=""
+  local problem=$1 status=$2 state_before=$3 retired=${4-} now=""
   explain "The new files of $service could not be put in place:" "$problem"
   [ "$status" != 98 ] || exit 4
   # The predecessor isn't enabled after an interrupted change, because its files and data may not be in place. A paused service
   # has to stay stopped, and with an empty $state_before, this run hasn't changed anything.
-  [ -n "$resumed" ] || [ "${state_before:-paused}" = paused ] || enable_predecessor
+  [ -n "$resumed" ] || [ -z "$state_before" ] || [ "$state_before" = paused ] || enable_predecessor
   case $state_before in
     new | stopped | paused) now=" $service is stopped, as before." ;;
     ?*)

@@ -201,6 +201,13 @@ directories='${from}' roll a port; directories='${to}' roll a quorum; echo $?; f
     expect(await printedBy(steps)).toBe("0\n/kept\n/srv/a/kept");
   });
 
+  test("doesn't start a new service whose rollback has failed", async () => {
+    const steps = `printf '%s\\n' '#!/bin/sh' '[ "$1 \${2##*/}" != "-tvf former.tar" ] && exec /usr/bin/tar "$@"' >/usr/local/sbin/tar
+chmod +x /usr/local/sbin/tar; : >/broken
+roll a port; echo $?; grep -o 'The rollback has failed' /changed; grep -c 'a start$' /calls`;
+    expect(await printedBy(steps)).toBe("3\nThe rollback has failed\n1");
+  });
+
   test("requires root", async () => {
     const steps = `pack a port; su nobody -s /bin/bash -c 'bash /programs/a.sh change c'; echo $?`;
     expect(await printedBy(steps)).toBe(
