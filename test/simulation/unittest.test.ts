@@ -11,6 +11,7 @@ test
     "divergence_test",
     "gate_test",
     "plan_test",
+    "pool_test",
     "quorum_test",
     "reelection_test",
     "reports_test",
