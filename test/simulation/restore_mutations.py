@@ -19,7 +19,7 @@ RULES: dict[str, tuple[Disable, Witness]] = {
     "confirmation": (returning(request, "_require_confirmed_restore"), Witness(SAME, (), start="unconfirmed")),
     "resume": (returning(RestorePlanner, "resumed_epoch"), Witness(SAME, ())),
     "new_epoch": (returning(RestorePlanner, "new_epoch", 2), Witness(SAME, ())),
-    "late_server": (returning(RestorePlanner, "is_late", False), Witness(SAME, ("s3 dies",))),
+    "late_server": (returning(RestorePlanner, "may_have_new_writes", False), Witness(SAME, ("s3 dies",))),
     "old_quorum": (
         returning(OldServers, "require_no_quorum"),
         Witness(MOVED, ("l1 loses-ssh", "l2 loses-ssh")),

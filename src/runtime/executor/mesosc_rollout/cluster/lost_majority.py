@@ -1,6 +1,6 @@
 """Recognizes an ensemble or masters that have lost the data of a majority. No rollout can repair that without risking writes.
 
-If z2 and z3 of three ZooKeeper servers have lost their data, `certain_loss` returns
+If z2 and z3 of three ZooKeeper servers have lost their data, `describe_certain_loss` returns
 "zookeeper has no usable data on z2 and z3, …".
 
 `[[…]]` is a placeholder for advice (base/advice.py): `[[restore]]` becomes "run `mesosc restore`", and `[[restore_log]]` refers
@@ -19,7 +19,7 @@ from ..inputs.plan import Group
 RESTORE_ADVICE = "[[restore]]. It lists every copy of the data, and recommends the one that loses the fewest writes."
 
 
-def certain_loss(group: Group, probe_results: Mapping[str, ProbeResult]) -> str:
+def describe_certain_loss(group: Group, probe_results: Mapping[str, ProbeResult]) -> str:
     """The message for an ensemble in which too many voters have no data to form a quorum; empty otherwise.
 
     `probe_results` must include every member that has joined.
@@ -39,7 +39,7 @@ def certain_loss(group: Group, probe_results: Mapping[str, ProbeResult]) -> str:
     )
 
 
-def lost_logs(group: Group, probe_results: Mapping[str, ProbeResult], former_hosts: Collection[str]) -> str:
+def describe_lost_logs(group: Group, probe_results: Mapping[str, ProbeResult], former_hosts: Collection[str]) -> str:
     """The message for masters of which too many have no replicated log to form a quorum; empty otherwise."""
     lost = [host for host in group.voters if host in probe_results and probe_results[host].data in ("lost", "none")]
     if not group.is_masters or group.quorum.is_met_without(lost):

@@ -6,21 +6,16 @@ z2 and z3. A finished step stays in the list without hosts.
 A host's progress comes from its record, the configuration that it reports. Some changes pass through interim configurations,
 called phases. A pending record is what an interrupted change was deploying. A resync replaces a member's data with a copy from
 the others.
-
-A plan that was compiled without a state file has only backup steps. For the rest, `Group.in_advance` has a template for each
-number of joining and leaving hosts, and `_unplanned` fills in the one that matches.
 """
 
 from __future__ import annotations
 
-import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
 
 from ..base.errors import RolloutError
 from ..base.wording import by_key, listed
-from ..cluster.cluster import Cluster, Member
-from ..cluster.membership import quorum_in
+from ..cluster.cluster import Cluster
 from ..facts.probe_result import ProbeResult
 from ..inputs.plan import Group, Step
 from ..inputs.state_file import State
@@ -28,7 +23,9 @@ from . import master_logs
 from .election import Election
 from .progress import progress_of
 from .replaced_servers import Overlap, with_fallbacks
+from .restarts import to_restart, to_resync
 from .returning_data import ReturningData
+from .unplanned_steps import UnplannedSteps
 
 
 class RemainingSteps:
@@ -44,24 +41,41 @@ class RemainingSteps:
         """The hosts and services that this cluster has deployed, but no longer declares."""
 
     def steps(self, state: State) -> list[Step]:
-        """The steps of the plan, then each group's unplanned steps, and one that removes leftover services."""
-        # If a new server takes over the ID of one that may still run, `with_fallbacks` turns the rolling restart into a full one.
+        """The steps of the plan, then each group's unplanned steps, and one that removes leftover services.
+
+        Each pass depends on the hosts that the passes before it have assigned, so their order is fixed.
+        """
+        # 1. The plan's steps get the hosts that haven't taken them. If a new server takes over the ID of one that may still run,
+        #    `with_fallbacks` turns the rolling restart into a full one.
         steps = with_fallbacks([self._remaining(step) for step in self.plan.steps], self.cluster, state)
+        # 2. Each group adds what the plan couldn't know.
         for group in self.plan.groups:
-            # A retained server is leaving, but votes until its replacement is complete.
-            if group.retained:
-                steps = Overlap(self.cluster, group).applied_to(steps, self._remaining)
-            steps = self._with_repairs(steps, group)
-            self._require_interrupted_hosts(steps, group)
-            busy = {host for step in steps if step.service == group.service for host in step.hosts}
-            steps = ReturningData(self.cluster, group).applied_to([*steps, *self._unplanned(group, busy)])
+            steps = self._completed_for(group, steps)
+        # 3. The masters' steps protect their replicated log.
+        steps = self._with_safe_logs(steps)
+        # 4. The steps have their final hosts, so the operator's flags can apply to the first restart of each.
+        steps = [self._as_requested(steps, index) for index in range(len(steps))]
+        return [*steps, self._leftovers(steps)]
+
+    def _completed_for(self, group: Group, steps: list[Step]) -> list[Step]:
+        # A retained server is leaving, but votes until its replacement is complete.
+        if group.retained:
+            steps = Overlap(self.cluster, group).applied_to(steps, self._remaining)
+        steps = self._with_repairs(steps, group)
+        self._require_interrupted_hosts(steps, group)
+        busy = {host for step in steps if step.service == group.service for host in step.hosts}
+        leaving = [host for host, name in self.undeclared_services if name == group.service and host not in busy]
+        todo = [host for host in to_restart(self.cluster, group) if host not in busy]
+        unplanned = UnplannedSteps(self.cluster, group, self.progress).steps(todo, leaving)
+        return ReturningData(self.cluster, group).applied_to([*steps, *unplanned])
+
+    def _with_safe_logs(self, steps: list[Step]) -> list[Step]:
         # A new master copies its log from a quorum, so `counting_leavers` makes its start require the leaving masters too.
         steps = master_logs.counting_leavers(self._with_restored_logs(steps), self.plan.masters)
         # Only the election before a lower quorum of the masters has a `quorum`.
         for index in [index for index, step in enumerate(steps) if step.quorum]:
-            steps = Election(self.cluster, steps, index, self._to_resync(self.plan.masters)).applied()
-        steps = [self._as_requested(steps, index) for index in range(len(steps))]
-        return [*steps, self._leftovers(steps)]
+            steps = Election(self.cluster, steps, index, to_resync(self.cluster, self.plan.masters)).applied()
+        return steps
 
     def _with_restored_logs(self, steps: list[Step]) -> list[Step]:
         """Turns a membership change of stopped masters into one start of all of them, if the operator requests a full restart.
@@ -98,29 +112,37 @@ class RemainingSteps:
         return [host for host in own if self._phase(host, step.service) == 0]
 
     def _to_change(self, step: Step, hosts: Sequence[str]) -> list[str]:
-        """The hosts that haven't reached the step's configuration; none if the rest of the group has already moved beyond it."""
-        service, group = step.service, self.plan.group(step.group)
-        phase = group.phases.index(step.phase) + 1
-
-        def all_but_one_are_past_phase(peers: Sequence[str]) -> bool:
-            return sum(self._phase(host, service) <= phase for host in peers) <= 1
-
-        # A host that was down skips the phases that all other hosts have completed. That doesn't apply to a membership
-        # change, which waits for every member. A step with one host has no others to compare.
-        if not step.changes_membership and len(hosts) > 1 and all_but_one_are_past_phase(hosts):
-            return []
-        # Even in a membership change, two or more members can only be past this phase if the step was complete. The one member
-        # that seems to be behind has then been reinstalled since.
-        peers = self._peers_in_step(group, hosts)
-        if len(peers) > 2 and all_but_one_are_past_phase(peers):
-            return []
-        # The source of a copy only gets its new files after the copy, so its progress shows that the copy is complete.
-        if step.source and self._phase(step.source, service) >= phase:
+        """The hosts that haven't reached the step's configuration."""
+        service, phase = step.service, self.plan.group(step.group).phases.index(step.phase) + 1
+        if self._is_complete(step, hosts, phase):
             return []
         # A host can have the planned settings and still have different files, which the last restart replaces.
         is_last_restart = step.kind.restarts_in_place and step.phase == ""
         outdated = {host for host in hosts if self.facts[host].files.get(service) != "same"}
         return [host for host in hosts if self._phase(host, service) < phase or (is_last_restart and host in outdated)]
+
+    def _is_complete(self, step: Step, hosts: Sequence[str], phase: int) -> bool:
+        """Whether the group has moved beyond a step, even if one host hasn't. For a step with the phase 1:
+
+        phases of z1, z2 and z3   complete
+        2, 1, 0                   no
+        2, 2, 0                   yes: z3 was down, or has been reinstalled
+        """
+
+        def all_but_one_are_past_phase(peers: Sequence[str]) -> bool:
+            return sum(self._phase(host, step.service) <= phase for host in peers) <= 1
+
+        # A host that was down skips the phases that all other hosts have completed. That doesn't apply to a membership
+        # change, which waits for every member. A step with one host has no others to compare.
+        if not step.changes_membership and len(hosts) > 1 and all_but_one_are_past_phase(hosts):
+            return True
+        # Even in a membership change, two or more members can only be past this phase if the step was complete. The one member
+        # that seems to be behind has then been reinstalled since.
+        peers = self._peers_in_step(self.plan.group(step.group), hosts)
+        if len(peers) > 2 and all_but_one_are_past_phase(peers):
+            return True
+        # The source of a copy only gets its new files after the copy, so its progress shows that the copy is complete.
+        return bool(step.source) and self._phase(step.source, step.service) >= phase
 
     def _peers_in_step(self, group: Group, hosts: Sequence[str]) -> Sequence[str]:
         """The members whose progress shows whether a step has been taken.
@@ -143,50 +165,29 @@ class RemainingSteps:
         """How many of the group's configurations the host has completed: 0 before the first, and 1 more for each phase."""
         return self.progress[host, service].phase if (host, service) in self.progress else 0
 
-    def _to_restart(self, group: Group) -> list[str]:
-        """The members whose files have drifted, or whose restart the operator has requested."""
-        service, reached = group.service, [host for host in group.members if host in self.facts]
-        if service in (*self.options.names("restart"), *self.options.names("full_restart")):
-            return reached
-        resync = self._to_resync(group)
-        return [host for host in reached if self.cluster.member(group, host).file_state != "same" or host in resync]
-
-    def _to_resync(self, group: Group) -> list[str]:
-        late = [host for host, facts in self.facts.items() if group.service in facts.missed_restore]
-        resynced = {*late, *self._requested_resyncs(group)}
-        return [host for host in group.members if host in resynced]
-
-    def _requested_resyncs(self, group: Group) -> list[str]:
-        """The hosts that the variable `resync` selects.
-
-        `NODE:SERVICE` always applies. A plain `NODE` skips healthy services and the newest data, so it does no harm if
-        the variable stays set.
-        """
-        requested = self.options.names("resync") if group.voters else ()
-        order = self.cluster.data_order(group)
-        named = [host for host in group.members if f"{host}:{group.service}" in requested]
-        down = [host for host in group.members if host in requested and not order.probe_results[host].is_serving]
-        return [host for host in [*named, *(host for host in down if not order.is_newest(host))] if host in self.facts]
-
     def _with_repairs(self, steps: list[Step], group: Group) -> list[Step]:
-        """Adds the unplanned restarts of members that are down to the first planned restart, which may depend on those members."""
-        own = [index for index, step in enumerate(steps) if step.group == group.name and step.hosts]
-        first = steps[own[0]] if own else None
+        """Adds unplanned restarts to the group's first planned restart, if that may depend on them.
+
+        That applies to members that are down or need a resync, and in a full restart to all members.
+        """
+        pending = [step for step in steps if step.group == group.name and step.hosts]
+        first = next(iter(pending), None)
         if first is None or not first.kind.restarts_in_place:
             return steps
         is_full = self._is_full_restart(first, steps)
         if first.phase != "" or first.changes_membership:
             # This step is a phase or a membership change, so a member may only repeat it: it must be in `nodes`, but no longer in
-            # `hosts`. Other members may be due for a different configuration, unless only the final one remains (`is_last`). A
-            # full restart has to include every member. A rolling one only adds the resyncs, because the others get their final
-            # files later.
-            requested = self._to_restart(group) if is_full else self._to_resync(group)
-            is_last = first.phase == "" and len(own) == 1
-            added = [host for host in requested if (host in first.nodes or is_last) and host not in first.hosts]
+            # `hosts`. Other members may be due for a different configuration, unless only the final one remains. A rolling
+            # restart only adds the resyncs, because the others get their final files later.
+            requested = to_restart(self.cluster, group) if is_full else to_resync(self.cluster, group)
+            only_final_remains = first.phase == "" and len(pending) == 1
+            added = [
+                host for host in requested if (host in first.nodes or only_final_remains) and host not in first.hosts
+            ]
         else:
-            busy = {host for index in own for host in steps[index].hosts}
-            idle = [host for host in self._to_restart(group) if host not in busy]
-            resync, serving = self._to_resync(group), self.cluster.serving(group.service, idle)
+            busy = {host for step in pending for host in step.hosts}
+            idle = [host for host in to_restart(self.cluster, group) if host not in busy]
+            resync, serving = to_resync(self.cluster, group), self.cluster.serving(group.service, idle)
             added = [host for host in idle if is_full or host in resync or host not in serving]
         return [replace(step, hosts=(*step.hosts, *added)) if step is first else step for step in steps]
 
@@ -207,90 +208,6 @@ class RemainingSteps:
                     f"The plan doesn't cover an interrupted change of {group.service} on {host}. [[Replan]]."
                 )
 
-    def _unplanned(self, group: Group, busy: set[str]) -> list[Step]:
-        """Steps for what the plan doesn't cover: drift, requested restarts, and everything if there was no state file."""
-        service = group.service
-        todo = [host for host in self._to_restart(group) if host not in busy]
-        leaving = [host for host, name in self.undeclared_services if name == service and host not in busy]
-        if not todo and not leaving:
-            return []
-        if leaving and self.plan.has_state_file:
-            raise RolloutError(f"{service} is still on {listed(leaving)}, which the plan doesn't cover. [[Replan]].")
-        new = (
-            []
-            if self.plan.has_state_file
-            else [host for host in todo if self.cluster.member(group, host).file_state == "new"]
-        )
-        joining = [host for host in new if host in group.voters or not group.voters]
-        unreachable = [host for host in group.voters if host not in self.facts]
-        if unreachable and (joining or leaving):
-            raise RolloutError(
-                f"The members of {service} change, and {listed(unreachable)} can't be reached. Without a state file, it is "
-                "unknown which members have the data. Repair the connection, or remove the node from the cluster file."
-            )
-        # The key "1 0" means that one voter joins and no host leaves. A group without voters has one template, "any".
-        steps = group.in_advance.get(f"{len(joining)} {len(leaving)}", group.in_advance.get("any"))
-        # A change of a watched setting needs more than a restart, so no template covers it.
-        watched = {host: {*group.watched, *group.watched_on.get(host, ())} for host in todo}
-        changes = {host: self.progress[host, service].changes for host in todo}
-        is_watched = any(watched[host].intersection(changes[host]) for host in todo)
-        # A template would take the rest of an interrupted membership change for a rolling restart. That only matters for voters
-        # whose settings still differ (`changes`). Unexpected lists count if hosts leave, because a removal could end their
-        # quorum.
-        is_interrupted = self._has_vacated_hosts() or (leaving and self._have_unexpected_lists(group, new))
-        if (
-            steps is None
-            or is_watched
-            or self._lacks_election(group, steps)
-            or (group.voters and any(changes.values()) and is_interrupted)
-        ):
-            raise RolloutError(f"The steps for {service} depend on the deployed state. [[Replan]].")
-        parts = {
-            "staying": [host for host in group.members if host not in new],
-            "joining": joining,
-            "first": joining[:1],
-            "rest": joining[1:],
-            "observers": [host for host in new if host not in joining],
-            "leaving": leaving,
-        }
-        installs = any(self._may_lack_package(each) for each in self.cluster.members(group, todo))
-        return [replace(_with_hosts(step, group, parts, todo), may_install=installs) for step in steps]
-
-    def _lacks_election(self, group: Group, steps: Sequence[Step]) -> bool:
-        """Whether these steps, which were planned in advance, would lower the masters' quorum without an election."""
-        members = [each for each in self.cluster.members(group, group.voters) if each.host_record]
-        is_lowered = bool(members) and all(
-            quorum_in(each.host_record) > quorum_in(each.planned_record) for each in members
-        )
-        return is_lowered and not self.plan.has_state_file and not any(step.quorum for step in steps)
-
-    def _may_lack_package(self, member: Member) -> bool:
-        """Whether the member's package may have to be installed.
-
-        Drift or a requested restart is no reason to run the install command.
-        """
-        changes = self.progress[member.host, member.group.service].changes
-        return member.host_record is None or "release" in changes or "packaging" in changes
-
-    def _have_unexpected_lists(self, group: Group, new: Sequence[str]) -> bool:
-        """Whether the voters' lists differ from each other, or already include a new host.
-
-        The steps planned in advance assume neither. A new host that is already listed was either reinstalled or never started.
-        """
-        voters = self.cluster.members(group, (host for host in group.voters if host not in new))
-        lists = [each.voter_addresses for voter in voters for each in voter.possible_records]
-        planned = [each.planned_record for each in self.cluster.members(group, new) if each.planned_record]
-        is_listed = any(own.server_address(own.server_key) in each.values() for own in planned for each in lists)
-        return is_listed or len({frozenset(each) for each in lists}) > 1
-
-    def _has_vacated_hosts(self) -> bool:
-        """Whether an interrupted rollout has removed a member, or has never started one.
-
-        The other members may still count its vote.
-        """
-        occupied = {host for host, _ in self.ownership.own}
-        return any(host in self.facts and host not in occupied for host in self.ownership.former_hosts)
-
     def _is_full_restart(self, step: Step, steps: Sequence[Step]) -> bool:
         """Whether the operator's request for a full restart applies to the step.
 
@@ -307,12 +224,12 @@ class RemainingSteps:
         group = self.plan.group(step.group)
         if step.kind.grows and not step.joins:
             # These hosts start with a copy of the data. They can lose that copy, so they may need a resync too.
-            resync = tuple(host for host in self._to_resync(group) if host in step.hosts)
+            resync = tuple(host for host in to_resync(self.cluster, group) if host in step.hosts)
             return _with_resync_text(replace(step, resync=resync))
         if not step.kind.restarts_in_place:
             return self._before_resync(step, group) if step.joins else step
         restarted = {host for each in earlier if each.group == step.group for host in each.hosts}
-        step = replace(step, resync=tuple(host for host in self._to_resync(group) if host not in restarted))
+        step = replace(step, resync=tuple(host for host in to_resync(self.cluster, group) if host not in restarted))
         if self._is_full_restart(steps[index], steps):
             text = f"{step.service}: full restart of {listed(step.hosts)}, with downtime"
             step = replace(step, wait="together", is_full_restart=True, text=text)
@@ -329,7 +246,9 @@ class RemainingSteps:
         """
         # A member with its final files has no planned restart left, so its resync is an unplanned step, which follows the join.
         damaged = {
-            each.host for each in self.cluster.members(group, self._to_resync(group)) if each.file_state == "same"
+            each.host
+            for each in self.cluster.members(group, to_resync(self.cluster, group))
+            if each.file_state == "same"
         }
         intact = tuple(host for host in step.needs_of if host not in damaged)
         has_begun = any(each.pending_record for each in self.cluster.members(group, step.hosts))
@@ -365,24 +284,3 @@ def _with_resync_text(step: Step) -> Step:
     start = f"{step.service}:" if len(hosts) == len(step.hosts) and step.wait == "each" else f"{step.text};"
     text = f"{start} resync {listed(hosts)}: move the data aside, and copy it from the other members"
     return replace(step, text=text)
-
-
-def _with_hosts(step: Step, group: Group, parts: Mapping[str, Sequence[str]], todo: Sequence[str]) -> Step:
-    """Replaces the placeholders in a step that was planned in advance.
-
-    Such a step's `nodes` are keys of `parts`. If `parts["leaving"]` is `["z3"]`, "stop {leaving}" becomes "stop z3". A
-    placeholder in the text normally stands for the hosts that take the step. Only a copy of the data, which has a `source`, names
-    two different parts: "stop {staying}, and copy … to {joining}".
-    """
-    hosts = [host for part in step.nodes for host in parts[part] if host in todo or not step.kind.restarts_in_place]
-    needed = [host for part in step.needs_of for host in parts[part] if host in group.voters or not group.voters]
-    text = step.text_for_one if len(hosts) == 1 else step.text
-    return replace(
-        step,
-        text=re.sub("{(.*?)}", lambda match: listed(parts[str(match[1])] if step.source else hosts), text),
-        hosts=tuple(hosts),
-        needs_of=tuple(needed),
-        # The planned count only applies to voters. In a group without voters, it is limited to the number of other members.
-        needs_count=step.needs_count if group.voters else min(step.needs_count, max(0, len(needed) - 1)),
-        source=parts[step.source][0] if step.source else "",
-    )

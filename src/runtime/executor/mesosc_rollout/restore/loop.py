@@ -22,8 +22,8 @@ from ..work.survey import Survey
 from ..work.work import Work
 from . import restore_actions, restore_steps, restore_summary, undo
 from .journal import Journal
+from .restore import Restore
 from .restore_plan import read_restore_plan
-from .restore_steps import Restore
 
 
 def adapt(read: Read, cluster: Cluster, request: Request, survey: Survey) -> Restoration:

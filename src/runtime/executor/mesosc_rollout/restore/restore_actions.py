@@ -28,7 +28,8 @@ from ..work.notes import Notes
 from ..work.progress import Done, Progress
 from . import unloadable
 from .journal import Journal
-from .restore_steps import Restore, host_problem
+from .restore import Restore
+from .restore_steps import host_problem
 
 OUTCOMES = {
     "stage": "has unpacked the archive",

@@ -27,8 +27,8 @@ from ..work.notes import Notes
 from ..work.progress import Progress
 from . import start_failures, undo, unloadable
 from .journal import Journal
+from .restore import Restore
 from .restore_actions import SUMMARIZED, is_abandoned
-from .restore_steps import Restore
 from .start_failures import DATA, HEAP
 
 OTHER_COPIES = "list the other copies of the data: mesosc restore"

@@ -22,7 +22,7 @@ from ..mesos.goal import require_no_cut_off_agents
 from ..mesos.watch import Verdict, Watch, Watched, watchers, with_framework_leaders
 from ..work import schedule
 from ..work.progress import Progress
-from .checkpoint import Checkpoint, lost_logs, problem_of
+from .checkpoint import Checkpoint, describe_lost_logs, problem_of
 
 
 def evaluate(checkpoint: Checkpoint, results: ProbeResults, watch: Watch) -> list[str]:
@@ -50,9 +50,9 @@ def evaluate(checkpoint: Checkpoint, results: ProbeResults, watch: Watch) -> lis
                 unhealthy.append(host)
     findings, blamed = _findings(watched, watch.verdict(watched.goal), probe_results) if watched else ([], [])
     for group, members in _ensembles_without_quorum(cluster, checkpoint.progress):
-        if group.service in problems and (loss := lost_majority.certain_loss(group, members)):
+        if group.service in problems and (loss := lost_majority.describe_certain_loss(group, members)):
             raise RolloutError(loss)
-    if cluster.plan.masters.service in problems and (loss := lost_logs(cluster, checkpoint.progress)):
+    if cluster.plan.masters.service in problems and (loss := describe_lost_logs(cluster, checkpoint.progress)):
         raise RolloutError(loss)
     if problems or findings:
         raise _failure(checkpoint, findings, problems, unhealthy or blamed)

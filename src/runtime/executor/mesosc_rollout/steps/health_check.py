@@ -1,6 +1,8 @@
 """The health check after each step. A step is complete when the cluster is healthy, not when a process responds.
 
 checkpoint.py decides what to check, this file runs those checks on the hosts, and evaluation.py judges the results.
+
+A `Checkpoint` caches what it has read, and its timeouts count from its creation. Each stage of the check therefore creates its own.
 """
 
 from __future__ import annotations
@@ -30,14 +32,14 @@ SHARED_SECONDS = 1
 def check_health(hosts: Hosts, cluster: Cluster, progress: Progress, notes: Notes, index: int) -> None:
     """Runs the health check that precedes the step with this index, and saves the state file once a step has passed it."""
     checkpoint = Checkpoint(cluster, progress, index, hosts.clock.now())
-    waiting = checkpoint.hosts()
-    if not waiting:
+    names = checkpoint.hosts()
+    if not names:
         return
     begun = hosts.events.begin(
         progress.work.place_of(checkpoint.finished), [""], "wait until the services are healthy", "verify"
     )
-    probes = _Probes(cluster, progress, notes, index, waiting)
-    hosts.on_each(waiting, checkpoint.label, probes.check)
+    probes = _Probes(cluster, progress, notes, index, names)
+    hosts.on_each(names, checkpoint.label, probes.check)
     lines = hosts.unless_halted(checkpoint.label, lambda: _conclude(hosts, probes)).value
     caveat = checkpoint.describe_caveat(cluster.probe_results)
     begun.end("", Attempt(None if lines is None else [*filter(None, [caveat]), *lines]))
@@ -48,40 +50,54 @@ def _conclude(hosts: Hosts, probes: _Probes) -> list[str]:
     cluster, progress, notes = probes.cluster, probes.progress, probes.notes
     checkpoint = Checkpoint(cluster, progress, probes.index, hosts.clock.now())
     label, finished = checkpoint.label, checkpoint.finished
-    step = None if finished is None else progress.step(finished)
-    # The hosts to query are chosen by their health before this check.
-    master = registration.master_to_query(cluster, step) if step else ""
+    # These hosts are chosen by their health before this check, which `_evaluate` replaces.
+    master = "" if finished is None else registration.master_to_query(cluster, progress.step(finished))
     marathons = [hosts.at(name, label) for name in app_health.hosts(cluster)]
 
-    for name in checkpoint.hosts_after(probes.waiting):
+    for name in checkpoint.hosts_after(probes.parallel_hosts):
         probes.check(hosts.at(name, label))
-    if finished is not None and step and master and step.kind.starts:
+    if finished is None:
+        return _evaluate(probes, hosts.clock.now())
+
+    step = progress.step(finished)
+    if master and step.kind.starts:
         registration.await_registered(hosts.at(master, label), cluster, progress, finished)
-    latest = Checkpoint(cluster, progress, probes.index, hosts.clock.now())
-    lines = evaluation.evaluate(latest, probes.results, probes.watch)
-    if finished is not None:
-        state_sync.save(cluster, progress, notes)
-    if finished is not None and step and master and step.drains:
+    lines = _evaluate(probes, hosts.clock.now())
+    state_sync.save(cluster, progress, notes)
+    if master and step.drains:
         relocation.after_drains(hosts.at(master, label), marathons, cluster, progress, notes, finished)
         evictions.copy_record(hosts, label, cluster, progress.mesos)
     return lines
 
 
+def _evaluate(probes: _Probes, now: float) -> list[str]:
+    checkpoint = Checkpoint(probes.cluster, probes.progress, probes.index, now)
+    return evaluation.evaluate(checkpoint, probes.results, probes.watch)
+
+
 @dataclass(frozen=True)
 class _Assignments:
+    """What a `Checkpoint` requires of the hosts at one time."""
+
     time: float
     checks: Mapping[str, Sequence[Check]]
     """By host."""
     last_change: float
-    watchers: Sequence[str]
+    """When the latest host finished a disruptive step."""
+    masters: Sequence[str]
+    """The Mesos masters that can report whether the goal is reached."""
     watched: Watched | None
+    """That goal; None without Mesos."""
 
 
 class _Probes:
-    """Collects the probes of one health check. The `waiting` hosts run `check` at the same time."""
+    """Collects the probes of one health check. The `parallel_hosts` run `check` at the same time."""
 
-    def __init__(self, cluster: Cluster, progress: Progress, notes: Notes, index: int, waiting: Sequence[str]) -> None:
-        self.cluster, self.progress, self.notes, self.index, self.waiting = cluster, progress, notes, index, waiting
+    def __init__(
+        self, cluster: Cluster, progress: Progress, notes: Notes, index: int, parallel_hosts: Sequence[str]
+    ) -> None:
+        self.cluster, self.progress, self.notes = cluster, progress, notes
+        self.index, self.parallel_hosts = index, parallel_hosts
         self.results: dict[tuple[str, str], ProbeResult] = {}
         """By host and service."""
         self.watch = Watch(cluster, progress.mesos, notes)
@@ -89,12 +105,9 @@ class _Probes:
 
     def check(self, host: Host) -> None:
         """Waits, and probes the services of one host."""
-        clock, assigned = host.clock, self._assigned(host.clock.now())
-        own, has_failed = assigned.checks.get(host.name, ()), False
-        if assigned.watched is not None:
-            polling = [each for each in assigned.watchers if each == host.name or each in self.waiting]
-            self.watch.wait(host, assigned.watched, polling)
-            has_failed = bool(self.watch.verdict(assigned.watched.goal).problems)
+        clock, assigned = host.clock, self._assignments_at(host.clock.now())
+        own = assigned.checks.get(host.name, ())
+        has_failed = not self._await_mesos(host, assigned)
         # Waiting is enough here: the evaluation compares process IDs, so it detects a service that has exited in the meantime.
         stable_until = assigned.last_change + max((each.stable_seconds for each in own), default=0)
         clock.sleep(max(0, stable_until - clock.now()))
@@ -111,8 +124,19 @@ class _Probes:
             if each.after_change and is_known_relapse(host.name, each.after_change, found[each.service]):
                 self.notes.read_errors(host, each.service)
 
-    def _assigned(self, now: float) -> _Assignments:
-        """A host that begins later gets less time, and needs no watch once a master has reported that the goal is reached."""
+    def _await_mesos(self, host: Host, assigned: _Assignments) -> bool:
+        """Returns False if Mesos hasn't reached its goal."""
+        if assigned.watched is None:
+            return True
+        polling = [each for each in assigned.masters if each == host.name or each in self.parallel_hosts]
+        self.watch.wait(host, assigned.watched, polling)
+        return not self.watch.verdict(assigned.watched.goal).problems
+
+    def _assignments_at(self, now: float) -> _Assignments:
+        """Renews the assignments for a host that begins later, because its timeouts are shorter by then.
+
+        If two threads renew them at once, they get equivalent values, so this needs no lock.
+        """
         if self._assignments is None or now - self._assignments.time > SHARED_SECONDS:
             checkpoint = Checkpoint(self.cluster, self.progress, self.index, now)
             checks = by_key((host, each) for (host, _), each in checkpoint.checks.items())

@@ -14,6 +14,7 @@ from ..base.advice import start_command
 from ..base.errors import RolloutError
 from ..base.wording import by_key, listed
 from ..cluster.cluster import Cluster
+from ..decisions.restarts import requested_resyncs
 from ..inputs.plan import Group, Step
 
 
@@ -42,10 +43,10 @@ def skip_warnings(cluster: Cluster, service: str, hosts: Sequence[str]) -> list[
 
 def skip(cluster: Cluster, planned: Sequence[Step]) -> tuple[list[Step], list[str]]:
     """The steps of a rollout without the stopped services, and warnings."""
-    steps, warnings, resync = list(planned), [], cluster.options.names("resync")
+    steps, warnings = list(planned), []
     for group in cluster.plan.groups:
         service, stopped = group.service, members(cluster, group)
-        resynced = [host for host in stopped if group.voters and (host in resync or f"{host}:{service}" in resync)]
+        resynced = [host for host in stopped if host in requested_resyncs(cluster, group)]
         skipped = [host for host in stopped if host not in resynced]
         warnings += [f"{each} The resync starts it again." for each in describe(cluster, service, resynced)]
         warnings += skip_warnings(cluster, service, skipped)
