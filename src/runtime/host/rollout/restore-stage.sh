@@ -10,7 +10,7 @@
 # Each copy gets the file $restored_mark with the epoch, which shows that it is complete. `end_restore_command` and `advance_to`
 # print `report SERVICE restore BACKUP EPOCH PHASE` and exit with 0. `refuse_restore` exits with 2.
 #: environment log_bytes snapshot_bytes
-#: reads backup epoch load_user logs phase reason records restored_mark restoring service snapshots staged
+#: reads backup epoch load_user logs phase records restored_mark restoring service snapshots staged
 
 # restore_stage BACKUP EPOCH [FILE]: without FILE, the archive is on standard input.
 restore_stage() {
@@ -24,15 +24,16 @@ restore_stage() {
   # A server whose data is in a later epoch may hold writes from after this restore.
   refuse_later_epoch
   problem=$(check_targets 2>&1) || refuse_restore "The backup can't be unpacked on this host:" "$problem"
-  problem=$(unpack_backup "${3:--}" 2>&1) || refuse_staging
+  problem=$(unpack_backup "${3:--}" 2>&1) || refuse_staging "$problem"
   require_loadable
-  problem=$(complete_staged 2>&1) || refuse_staging
+  problem=$(complete_staged 2>&1) || refuse_staging "$problem"
   advance_to staged
 }
 
+# refuse_staging PROBLEM
 refuse_staging() {
   remove_staged
-  refuse_restore "The backup can't be unpacked on this host:" "$problem"
+  refuse_restore "The backup can't be unpacked on this host:" "$1"
 }
 
 # Loads the copy with ZooKeeper's own code, as the user $load_user. `load_verdict` prints `VERDICT ZXID TIME REASON`:
@@ -55,7 +56,7 @@ require_loadable() {
   remove_staged
   [ "$verdict" != limited ] || refuse_restore "ZooKeeper couldn't start with the backup: $reason."
   echo "unloadable $reason"
-  remember_unloadable
+  remember_unloadable "$reason"
   refuse_restore "ZooKeeper can't load the backup: $reason."
 }
 
@@ -65,7 +66,7 @@ staged_property() {
 
 # Updates the catalog (backup/catalog.sh), and lists this server's archives for mesosc_rollout/restore/unloadable.py.
 remember_unloadable() {
-  local script=/etc/mesosc/$service-backup.sh
+  local reason=$1 script=/etc/mesosc/$service-backup.sh
   mkdir -p backup && echo "$(staged_property node) $(staged_property time) no $reason" >>"backup/$service.verdicts"
   awk '{ last[$1 " " $2] = $3 } END { for (each in last) if (last[each] == "no") print "rejected", each }' "backup/$service.verdicts"
   [ ! -e "$script" ] || timeout 20 bash "$script" list 2>/dev/null </dev/null | sed 's/^/catalog /'

@@ -24,8 +24,7 @@
 # `keep_previous`, so the restore can't be undone.
 #: environment restore
 #: reads epoch outcome phase records restored_mark restoring service since staged
-#: sets backup down_since epoch identifies outcome reason restoring resumed service work
-#: internal state
+#: sets backup down_since epoch identifies outcome restoring resumed service work
 
 kept_records="facts files tar next.tar owner program ended data change predecessor"
 
@@ -65,19 +64,20 @@ keep_retired() {
 #   unkept     the previous data or files are missing
 #   unknown    the restored data is missing or unreadable
 undo_state() {
-  local path suffix state=possible restoring=$records/$service.restore
-  epoch=$2 each_data_dir examine_restored_dir "$1" "$1"
-  if [ $state != possible ]; then echo $state; return; fi
+  local path suffix obstacle restoring=$records/$service.restore
+  obstacle=$(epoch=$2 each_data_dir require_unused_dir "$1" "$1") || { echo "${obstacle:-unknown}"; return; }
   { [ -d "$restoring/previous" ] && read -r suffix <"$restoring/aside"; } || { echo unkept; return; }
-  while IFS= read -r path; do [ -d "$path$suffix" ] || state=unkept; done <"$restoring/previous/data"
-  echo $state
+  while IFS= read -r path; do
+    [ -d "$path$suffix" ] || { echo unkept; return; }
+  done <"$restoring/previous/data"
+  echo possible
 }
 
 # After each start, ZooKeeper begins a new log, and names it after its first transaction. All restored logs, including the one
 # that the restore adds (restore-epoch.sh), have names from earlier epochs. Purging never deletes the newest log.
-examine_restored_dir() {
-  [ "$(cat "$1/$restored_mark" 2>/dev/null)" = "$epoch" ] || { state=unknown; return 1; }
-  [ $(($(last_zxid "$1"/log.*) >> 32)) -lt "$epoch" ] || { state=used; return 1; }
+require_unused_dir() {
+  [ "$(cat "$1/$restored_mark" 2>/dev/null)" = "$epoch" ] || { echo unknown; return 1; }
+  [ $(($(last_zxid "$1"/log.*) >> 32)) -lt "$epoch" ] || { echo used; return 1; }
 }
 
 restore_withdraw() {
@@ -105,7 +105,7 @@ restore_revert() {
   require_phase withdrawn retired reverting reverted undone
   cat_existing "$restoring/failure" | sed 's/^/failure /'
   # The failed start has logged corrupt data, so the backup is recorded as unloadable.
-  if grep -qsxF "cause data" "$restoring/failure"; then echo "unloadable $reason" && remember_unloadable; fi
+  if grep -qsxF "cause data" "$restoring/failure"; then echo "unloadable $reason" && remember_unloadable "$reason"; fi
   [[ $phase != reverted && $phase != undone ]] || end_restore_command
   # The operator may have overridden the start guard, and let the server accept writes. Only `used` is refused: `unknown` means a
   # disk that was lost since the withdrawal, which only requires a resync.
