@@ -124,7 +124,7 @@ def plan():
 def outcome():
     clock.now, clock.is_drained = 100, False
     cluster, notes = Cluster(Fake(plan=plan()), Options(lambda _: None)), Notes()
-    progress = Progress(Fake(steps=[Fake(drains=True, hosts="b"), Fake(drains=False)]))
+    progress = Progress(Fake(steps=[Fake(drains=True, hosts="b")]))
     host = Fake(name="m", master_state=master_state, apps=apps, run_locked=lambda _: None, checked=lambda *_: None, events=Fake(show=lambda _: None))
     host.plan, host.options, host.clock = cluster.plan, cluster.options, Fake(now=lambda: clock.now, sleep=sleep)
     def before_drain(name):
@@ -135,7 +135,7 @@ def outcome():
             clock.is_drained = False
             before_drain("a")
             clock.is_drained = True
-            before_drain(case.resumes) if case.resumes else relocation.after_drains(host, [host], cluster, progress, notes, 1)
+            before_drain(case.resumes) if case.resumes else relocation.after_drains(host, [host], cluster, progress, notes, 0)
     except RolloutError as error:
         return str(error).split(": ", 1)[1].split(". ")[0]
     return " ".join([f"passed after {clock.now - 100:.0f} s", *(each for each in sorted(notes.warnings) if each.startswith(case.warnings))])

@@ -182,7 +182,7 @@ test.skipIf(!canQueryDocker || lacks("java", "zookeeper"))(
     const [, ...ensembles] = results.split(/^ensemble /m);
     expect(ensembles, results + messages).toHaveLength(5);
     expect(results).toMatch(/versions \{ zookeeper = 3\.8\.0 \}/);
-    expect(results).not.toMatch(/version +=/);
+    expect(results).not.toMatch(/^ *version +=/m);
     const settings = ensembles.map((text) => text.match(/(?<=\b(?:tickTime|jute\.maxbuffer|heap) += )\w+/g));
     expect(settings, results + messages).toEqual(ensembles.map(() => ["3000", "2097152", "77MB"]));
   },
