@@ -1,4 +1,5 @@
 // The overlay that turns the test host's root directory into a node: the compiled tree and the node's identity.
+import { execFileSync } from "node:child_process";
 import { chownSync, chmodSync, copyFileSync, existsSync, lchownSync, lstatSync, mkdirSync } from "node:fs";
 import { readFileSync, readdirSync, readlinkSync, statSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -53,6 +54,16 @@ export function maskServices(layer: string, hasOwnRoot: boolean): void {
   for (const mask of masks) {
     makeFolders(layer, mask);
     if (!exists(join(layer, mask))) symlinkSync("/dev/null", join(layer, mask));
+  }
+}
+
+/** The nodes are Debian 12 hosts, so they must not find a newer Java of the test host before Debian's. */
+export function hideLocalJava(layer: string): void {
+  const paths = ["/usr/local/bin/java", "/usr/local/bin/keytool"];
+  for (const path of paths.filter((each) => exists(each) && !exists(join(layer, each)))) {
+    makeFolders(layer, path);
+    // An overlay treats this device as a deleted file.
+    execFileSync("mknod", [join(layer, path), "c", "0", "0"]);
   }
 }
 

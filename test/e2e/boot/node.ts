@@ -9,7 +9,7 @@ import { scaledSeconds } from "../../helpers/timeouts.ts";
 import type { RunResult } from "../../helpers/installed.ts";
 import { eventually } from "./eventually.ts";
 import type { Lab } from "./lab.ts";
-import { fillLayer, maskServices } from "./layer.ts";
+import { fillLayer, hideLocalJava, maskServices } from "./layer.ts";
 import { isRunning, runInBackground } from "./run-in-background.ts";
 import type { Trees } from "./trees.ts";
 
@@ -77,6 +77,7 @@ async function makeNode(
   const upper = join(lab.layers, name, "upper");
   fillLayer(upper, { tree: join(trees.folder, name), files: trees.files(name), node: name, machineId, hosts });
   maskServices(upper, trees.root !== undefined);
+  if (trees.root === undefined) hideLocalJava(upper);
   await makeNetwork(lab, name, address);
   const groups = makeGroup(lab.name, name);
   let machine: ChildProcess | undefined;
