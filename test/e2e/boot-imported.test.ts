@@ -93,7 +93,7 @@ describe.skipIf(lacks(...bootedHosts, "java", "zookeeper"))("a running cluster",
     const { messages } = await mesosc(["import", "nodes", "-o", "cluster.mesos"], lab);
     expect(messages).toMatchInlineSnapshot(`
       "read 3 nodes: ZooKeeper on 1, Mesos master on 2, Mesos agent on 1, Marathon on 1
-      wrote cluster.mesos (49 lines) and 1 secret in secrets/
+      wrote cluster.mesos (50 lines) and 1 secret in secrets/
       wrote out.deployed: the deployed state, for \`mesosc plan\`
 
       Unconfirmed: the settings of a1, m[1..2] come from files, not from running processes. To confirm them, import with --ssh or --collector.
@@ -144,7 +144,8 @@ describe.skipIf(lacks(...bootedHosts, "java", "zookeeper"))("a running cluster",
         autopurge.purgeInterval = 0
         snapshotSizeFactor      = 0.33
         forceSnapshotSync       = false
-        service { restart_delay = 7s  open_files = 9000 }
+        environment { JMXDISABLE = unset }
+        service     { restart_delay = 7s  open_files = 9000 }
       }
 
       # mesosc: allow masters-even imported from the existing cluster

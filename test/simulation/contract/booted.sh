@@ -151,7 +151,8 @@ is_started_by_hand() {
 
 configure_by_hand() {
   echo 1 >/var/lib/zookeeper/myid
-  printf '%s\n' clientPort=2181 dataDir=/var/lib/zookeeper admin.enableServer=false >/etc/zookeeper/conf/zoo.cfg
+  printf '%s\n' clientPort=2181 dataDir=/var/lib/zookeeper admin.enableServer=false 4lw.commands.whitelist=srvr,mntr \
+    >/etc/zookeeper/conf/zoo.cfg
 }
 
 runs_imported_service() {
