@@ -121,19 +121,19 @@ describe.skipIf(lacks(...rollouts))("with running tasks, apply", () => {
     );
     expect(ofCommand.toSorted(), command).toMatchInlineSnapshot(`
       [
-        "error jvm-option-rejected prod.mesos:9",
-        "error mount-missing prod.mesos:6",
-        "error port-taken prod.mesos:22",
-        "error software-missing prod.mesos:22",
-        "error software-missing prod.mesos:3",
-        "error task-user-missing prod.mesos:22",
-        "error user-missing prod.mesos:22",
-        "warning clock-skewed prod.mesos:5",
-        "warning keystore-unusable prod.mesos:11",
-        "warning memory-insufficient prod.mesos:22",
-        "warning memory-insufficient prod.mesos:22",
-        "warning path-inaccessible prod.mesos:11",
-        "warning platform-mismatch prod.mesos:5",
+        "error jvm-option-rejected prod.mesos:10",
+        "error mount-missing prod.mesos:7",
+        "error port-taken prod.mesos:23",
+        "error software-missing prod.mesos:23",
+        "error software-missing prod.mesos:4",
+        "error task-user-missing prod.mesos:23",
+        "error user-missing prod.mesos:23",
+        "warning clock-skewed prod.mesos:6",
+        "warning keystore-unusable prod.mesos:12",
+        "warning memory-insufficient prod.mesos:23",
+        "warning memory-insufficient prod.mesos:23",
+        "warning path-inaccessible prod.mesos:12",
+        "warning platform-mismatch prod.mesos:6",
       ]
     `);
     expect(ofApply.toSorted(), output).toEqual(ofCommand.toSorted());
