@@ -65,8 +65,10 @@ export async function startPlayground(element: HTMLElement, worker: Worker): Pro
 
   /** The browser's Back button returns to the replaced text, too. */
   async function replace(state: State, message = ""): Promise<void> {
+    // Back only has an effect if the two entries differ, so the new one has its link from the start.
+    const link = await encodeFiles(state.files);
     await updateLink();
-    history.pushState(null, "", location.href);
+    history.pushState(null, "", isPage ? `#${link}` : location.href);
     await open(state, message);
   }
 
