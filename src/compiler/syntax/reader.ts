@@ -144,8 +144,12 @@ export abstract class Reader extends GrammarParser<Parts> {
     const [previous, word] = [this.LA(distance - 1), this.LA(distance)];
     if (bracket?.closer === "]" && (previous === bracket.token || previous.image.endsWith(","))) return true;
     // A word directly below `observers` is the key of the next setting, so a value is missing or a comma is extra.
-    const isAligned = startsLine(word, previous) && word.startColumn === key.startColumn;
+    const isAligned = startsLine(word, previous) && word.startColumn === key.startColumn && this.isFirstInLine(key);
     return !isAligned && (bracket?.closer === "]" || bracket?.hasCommas === false);
+  }
+
+  private isFirstInLine({ startOffset, startColumn = 1 }: Token): boolean {
+    return this.source.text.slice(startOffset - startColumn + 1, startOffset).trim() === "";
   }
 
   /** Whether the next token is a comma followed by another value, and not by the next item of the block. */

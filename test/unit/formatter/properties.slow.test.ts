@@ -97,6 +97,10 @@ describe("formatting keeps syntax and comments", () => {
     await fc.assert(fc.property(layouts.filter(isSound), expectFaithful), runs(500));
   });
 
+  test("of a label that gets the column of `observers`", () => {
+    expectFaithful("ensemble e\n# mesosc: allow framework-single x\n{ observers = a, # comment\nrack = b, c }\n");
+  });
+
   test("of generated cluster files in random layouts", async () => {
     const layouts = arbitrarySource.chain(anyLayout);
     await fc.assert(fc.property(layouts.filter(isSound), expectFaithful), runs(1000));
