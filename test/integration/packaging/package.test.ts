@@ -15,7 +15,7 @@ test("the package runs offline, has its licenses, and supports code written for 
   });
   const ran = async (program: string, ...words: readonly string[]): Promise<string> => {
     const { status, stdout, stderr } = await runAsync(program, words);
-    expect(status, stderr).toBe(0);
+    expect(status, stdout + stderr).toBe(0);
     return stdout.trim();
   };
   const archive = await ran("npm", "pack", root, "--silent", "--pack-destination", folder);
@@ -61,8 +61,8 @@ test("the package runs offline, has its licenses, and supports code written for 
 
   const source = join(folder, "library-user.ts");
   writeFileSync(source, readFileSync(join(root, "fixtures/library-user.ts.txt")));
-  const flags = ["--strict", "--module", "nodenext", "--target", "es2022", "--lib", "es2022"];
-  // TypeScript 5 checks mesosc's declarations, but not its default library.
+  const flags = ["--ignoreConfig", "--strict", "--module", "nodenext", "--target", "es2022", "--lib", "es2022"];
+  // TypeScript checks mesosc's declarations, but not its default library.
   flags.push("--skipDefaultLibCheck");
   await ran("node", "--no-turbo-inlining", join(root, "node_modules/typescript/lib/tsc.js"), ...flags, source);
   const printed = await ran("sh", "-c", 'cd "$0" && node library-user.js', folder);

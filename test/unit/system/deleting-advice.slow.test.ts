@@ -64,7 +64,7 @@ const exceptions: Readonly<Record<string, Readonly<Record<string, readonly strin
     "mesos-agent/messages.yaml": ["delete the file of that name", "remove the volume"],
     "mesos-master/messages.yaml": ["delete the file of that name"],
     "zookeeper/messages.yaml": ["remove `datadir.autocreate`"],
-    "decisions/firewall.py": ["delete it"],
+    "decisions/firewall_hosts.py": ["delete it"],
   },
   "the file is a generated script, which the next rollout restores": {
     "docs/firewall.md": [

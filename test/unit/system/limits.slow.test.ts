@@ -18,8 +18,8 @@ const first = (messages: string): string => messages.split("\n")[0] ?? "";
 
 test("the docs state the same limits as the code", () => {
   const page = readFileSync(join(import.meta.dirname, "../../../docs/reference/limits.md"), "utf8");
-  const documented = [...page.matchAll(/\| ([\d,]+)( MB)?[^|]*\|$/gm)].map(
-    ([, number = "", unit]) => Number(number.replaceAll(",", "")) * (unit === undefined ? 1 : 1e6),
+  const documented = [...page.matchAll(/\| ([\d,]+)(?: ([MG])B)?[^|]*\|$/gm)].map(
+    ([, number = "", unit]) => Number(number.replaceAll(",", "")) * ({ M: 1e6, G: 1e9 }[unit ?? ""] ?? 1),
   );
   const byNumber = (left: number, right: number): number => left - right;
   expect(documented.sort(byNumber)).toEqual([...Object.values(limits), maxTokens].sort(byNumber));

@@ -7,6 +7,8 @@ export function bundleChild(folder: string): string {
   const outfile = join(folder, "child.mjs");
   const banner = { js: `import { createRequire } from "node:module"; const require = createRequire(import.meta.url);` };
   const entryPoints = [join(import.meta.dirname, "child.ts")];
-  buildSync({ entryPoints, bundle: true, platform: "node", format: "esm", outfile, banner, logLevel: "error" });
+  // As in scripts/build.mjs: its default build can't be bundled.
+  const alias = { "jsonc-parser": "jsonc-parser/lib/esm/main.js" };
+  buildSync({ entryPoints, alias, bundle: true, platform: "node", format: "esm", outfile, banner, logLevel: "error" });
   return outfile;
 }

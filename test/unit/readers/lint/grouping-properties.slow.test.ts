@@ -103,8 +103,13 @@ test.each(layouts)("a corrupted list is reported in %s", async (layout) => {
     const { diagnostics } = await checkFiles(writeServers(servers, layout));
     const found = diagnostics.filter(({ code }) => code === "server-list-mismatch");
     expect(found).not.toEqual([]);
-    // The services of one Compose file, and numbered hosts with a list each, certainly belong together.
-    if (layout === "Compose" || (layout.startsWith("numbered") && !/no list|wrong hosts/.test(kind)))
+    // The services of one Compose file, and numbered hosts with a list each, certainly belong together. A Compose file can have
+    // several ensembles, though, so a service needs an address or a name in common with the others.
+    const sharesNothing = kind === "wrong hosts" && shape.hosts === "addresses" && shape.ownHost !== "listed";
+    if (
+      (layout === "Compose" && !sharesNothing) ||
+      (layout.startsWith("numbered") && !/no list|wrong hosts/.test(kind))
+    )
       expect(found.map(({ severity }) => severity)).not.toContain("information");
     // The finding is a notice only if the grouping is an assumption.
     for (const each of found.filter(({ severity }) => severity === "information"))
