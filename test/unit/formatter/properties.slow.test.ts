@@ -76,6 +76,8 @@ function expectFaithful(text: string): void {
   const windows = unix.replaceAll("\n", "\r\n");
   expect([unix, windows]).toContain(result);
   expect(formatted(windows)).toBe(windows);
+  // The whitespace before a comment that may cut a value stays as it is.
+  if (before.comments.some(({ valueStart }) => valueStart !== undefined)) return;
   expect(unix).not.toMatch(/\r|\t(?![^]*""")|\n\n\n(?![^]*""")/);
 }
 
