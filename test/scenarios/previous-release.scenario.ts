@@ -53,7 +53,10 @@ describe.skipIf(lacks(...rollouts, "git"))("an ensemble from the previous releas
     expect((await killed).exit).toBe("killed");
     await shell(z3, "flock /var/lib/mesosc/lock true");
     // A replacement has no downtime only if no other setting changes with it.
-    const unchanged = withThird(4, "snapshotSizeFactor = 0.33  forceSnapshotSync = false");
+    const unchanged = withThird(
+      4,
+      "snapshotSizeFactor = 0.33  forceSnapshotSync = false  environment { JMXDISABLE = unset }",
+    );
     const { output } = await run.checkout.rollOut(unchanged, "", { driver: applyWithoutDowntime });
     expect(output).toContain("The rollout has finished");
     await assertRestored(run, [z1, z2, z4], { ...backup, saved: run.workload.acknowledged(), later: [] });
