@@ -15,6 +15,7 @@ test
     "quorum_test",
     "reelection_test",
     "reports_test",
+    "session_test",
     "stalled_logs_test",
     "unloadable_test",
   ])("%s.py passes", (name) => {

@@ -67,9 +67,10 @@ class _Session:
         survey = gather.gather(hosts, cluster, request, self.start, amend)
 
         # 2. Determine the work. A deferred preflight can add to it, or refuse it.
-        decision, reported = self._decide(survey), {}
-        if decision and request.defers_preflight and self._needs_preflight(decision):
-            reported = gather.run_preflight(hosts, cluster, survey.selection)
+        decision, reported = self._decide(survey), None
+        if decision and request.defers_preflight:
+            reported = self.failures.attempt(partial(self._deferred_preflight, decision)).value
+        if reported is not None:
             decision = self._decide(survey) or decision
         survey, operation = (decision.survey, decision.operation) if decision else (survey, None)
         work = operation.work if operation else Work(request.operation, survey.selection, survey.checkout)
@@ -87,7 +88,7 @@ class _Session:
             self.failures.attempt(lambda: self._save_state(progress))
         end = partial(self._ending, decision, progress, release, reviewed, is_outdated=is_outdated)
         self._report(self.failures.attempt(end).value or Refused("refused", self.failures.lines()), progress)
-        return reported
+        return reported or {}
 
     def _decide(self, survey: Survey) -> Decision | None:
         """None after an earlier failure, or a crash."""
@@ -100,6 +101,12 @@ class _Session:
         if decision and (error := decision.refusal):
             self.failures.add(RolloutError(f"{error}\nNothing was changed.", next_step=error.next_step))
         return decision
+
+    def _deferred_preflight(self, decision: Decision) -> Mapping[str, Results] | None:
+        """None if the run needs none."""
+        if not self._needs_preflight(decision):
+            return None
+        return gather.run_preflight(self.hosts, self.cluster, decision.survey.selection)
 
     def _needs_preflight(self, decision: Decision) -> bool:
         if decision.operation:
