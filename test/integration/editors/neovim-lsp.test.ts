@@ -284,6 +284,8 @@ timer = vim.fn.timer_start(50, function()
   press("<C-y><Esc><Esc>", "t")
 end, { ["repeat"] = -1 })
 press("icluster<C-x><C-o>", "tx!")
+-- Neovim can expand the snippet later, and until then the first word is a syntax error too.
+if not vim.wait(${waitTimeout}, function() return vim.fn.line("$") > 1 end, 20) then error(vim.fn.getline(1)) end
 wait_for("syntax-error")
 if vim.snippet then vim.snippet.stop() end
 vim.cmd("2normal! A10.0.0.[1..3]")
