@@ -46,7 +46,8 @@ def skip(cluster: Cluster, planned: Sequence[Step]) -> tuple[list[Step], list[st
     steps, warnings = list(planned), []
     for group in cluster.plan.groups:
         service, stopped = group.service, members(cluster, group)
-        resynced = [host for host in stopped if host in requested_resyncs(cluster, group)]
+        requested = requested_resyncs(cluster, group) if stopped else ()
+        resynced = [host for host in stopped if host in requested]
         skipped = [host for host in stopped if host not in resynced]
         warnings += [f"{each} The resync starts it again." for each in describe(cluster, service, resynced)]
         warnings += skip_warnings(cluster, service, skipped)
