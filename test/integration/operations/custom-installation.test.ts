@@ -59,5 +59,6 @@ test.skipIf(!canRun)("the generated service runs the same Java, class path and o
     `test -d ${home}/data/zookeeper/version-2`,
   );
   // If the host's default Java is another one, the service starts the same executable by its full path.
+  expect(["java", before[0]]).toContain(after[2]);
   expect(after.toSpliced(2, 1)).toEqual(before.toSpliced(2, 1).with(-1, "/etc/mesosc/zookeeper/conf/zoo.cfg"));
 });

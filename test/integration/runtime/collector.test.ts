@@ -182,7 +182,8 @@ test.skipIf(!canQueryDocker || lacks("java", "zookeeper"))(
     const [, ...ensembles] = results.split(/^ensemble /m);
     expect(ensembles, results + messages).toHaveLength(5);
     expect(results).toMatch(/versions \{ zookeeper = 3\.8\.0 \}/);
-    expect(results).not.toMatch(/^ *version +=/m);
+    // Import declares the version of Java if it isn't the default of the operating system.
+    expect(results.replaceAll(/(?<=jvm +\{[^}]*)version = \d+(?= )/g, "")).not.toMatch(/version +=/);
     const settings = ensembles.map((text) => text.match(/(?<=\b(?:tickTime|jute\.maxbuffer|heap) += )\w+/g));
     expect(settings, results + messages).toEqual(ensembles.map(() => ["3000", "2097152", "77MB"]));
   },

@@ -77,8 +77,9 @@ function expectFaithful(text: string): void {
   expect([unix, windows]).toContain(result);
   expect(formatted(windows)).toBe(windows);
   // The whitespace before a comment that may cut a value stays as it is.
-  if (before.comments.some(({ valueStart }) => valueStart !== undefined)) return;
-  expect(unix).not.toMatch(/\r|\t(?![^]*""")|\n\n\n(?![^]*""")/);
+  const cuts = new Set(after.comments.flatMap(({ valueStart, span }) => (valueStart === undefined ? [] : span.start)));
+  const outsideCuts = result.replaceAll(/[\t ]+/g, (gap, start: number) => (cuts.has(start + gap.length) ? " " : gap));
+  expect(outsideCuts.replaceAll("\r\n", "\n")).not.toMatch(/\r|\t(?![^]*""")|\n\n\n(?![^]*""")/);
 }
 
 function isSound(text: string): boolean {
