@@ -6,7 +6,15 @@ import { serveSsh } from "../../test/e2e/boot/ssh.ts";
 import { blankTrees } from "../../test/e2e/boot/trees.ts";
 import { untilModes } from "../../test/e2e/boot/zookeeper.ts";
 import { startWorkload } from "../../test/scenarios/harness/workload.ts";
-import { measureTraffic, onSlowLink, openController, roundCount, type Driver, type Traffic } from "./controller.ts";
+import {
+  measureTraffic,
+  onSlowLink,
+  openController,
+  roundCount,
+  type Controller,
+  type Driver,
+  type Traffic,
+} from "./controller.ts";
 
 /** In seconds. */
 export interface Restart {
@@ -46,8 +54,13 @@ for host in $followers $leader; do
   until mode $host; do sleep 1; done
 done`;
 
-/** `previous` is `apply` in the previous release. */
-export async function measureRestarts(driver: Driver, previous?: Driver): Promise<RestartResults> {
+interface Ensemble {
+  readonly controller: Controller;
+  timeRestart(script: string): Promise<Restart>;
+}
+
+/** Deploys three servers in a network of their own. */
+async function deployEnsemble(driver: Driver): Promise<Ensemble> {
   const lab = await openLab("10.82.0.254");
   const hosts = Object.values(await makeNodes(lab, blankTrees(lab, Object.keys(addresses)), addresses));
   const controller = openController(lab);
@@ -68,19 +81,32 @@ export async function measureRestarts(driver: Driver, previous?: Driver): Promis
     return { duration, pause };
   }
 
-  async function timeRounds(baseline: string, rollout = driver.restart): Promise<Round[]> {
-    const rounds: Round[] = [];
-    while (rounds.length < roundCount)
-      rounds.push({ baseline: await timeRestart(baseline), rollout: await timeRestart(rollout) });
-    return rounds;
+  return { controller, timeRestart };
+}
+
+async function timeRounds(baseline: () => Promise<Restart>, rollout: () => Promise<Restart>): Promise<Round[]> {
+  const rounds: Round[] = [];
+  while (rounds.length < roundCount) rounds.push({ baseline: await baseline(), rollout: await rollout() });
+  return rounds;
+}
+
+/** `previous` is `apply` in the previous release. */
+export async function measureRestarts(driver: Driver, previous?: Driver): Promise<RestartResults> {
+  const ensemble = await deployEnsemble(driver);
+  const timed = (script: string) => (): Promise<Restart> => ensemble.timeRestart(script);
+  const slowly = (script: string): string => onSlowLink(ensemble.controller, slowRoundTrip, script);
+
+  // The previous release gets its own servers, because it would revert the files of this one.
+  async function timeAgainst(release: Driver): Promise<Round[]> {
+    const other = await deployEnsemble(release);
+    return timeRounds(() => other.timeRestart(release.restart), timed(driver.restart));
   }
 
-  const slowly = (script: string): string => onSlowLink(controller, slowRoundTrip, script);
-  const rounds = await timeRounds(sshLoop);
+  const rounds = await timeRounds(timed(sshLoop), timed(driver.restart));
   const network = previous && {
-    slowRounds: await timeRounds(slowly(sshLoop), slowly(driver.restart)),
-    ...(await measureTraffic(controller, driver.restart)),
-    releaseRounds: await timeRounds(previous.restart),
+    slowRounds: await timeRounds(timed(slowly(sshLoop)), timed(slowly(driver.restart))),
+    ...(await measureTraffic(ensemble.controller, driver.restart)),
+    releaseRounds: await timeAgainst(previous),
   };
   await closeLabs();
   return { rounds, ...(network && { network }) };
