@@ -14,7 +14,7 @@ import { collectorRequest } from "../../../src/operations/status/probe/presented
 import { reveal } from "../../../src/support/secret.ts";
 import { analysisOf } from "../../helpers/analyze.ts";
 import { scopesOf } from "./shell-scopes.ts";
-import { requiredDeclarations, writtenDeclarations, type Declaration } from "./shell-variables.ts";
+import { requiredDeclarations, sharedLocals, writtenDeclarations, type Declaration } from "./shell-variables.ts";
 
 function sourcesIn(directory: string, extension: string): ReadonlyMap<string, string> {
   const parent = join(import.meta.dirname, "../../..", directory);
@@ -83,6 +83,16 @@ test("the declarations match the code", () => {
   const stale = written.filter((line) => !needed.includes(line));
   const advice = "Correct the `#:` lines. An unexpected `sets` or `internal` is a missing `local`";
   expect({ undeclared, stale }, advice).toEqual({ undeclared: [], stale: [] });
+});
+
+test("the functions of a rollout take arguments, instead of using their callers' locals", () => {
+  const parts = hostScriptParts.status.filter((part) => part.startsWith("rollout/"));
+  const shared = sharedLocals(parts.flatMap((part) => scopes.get(part) ?? []));
+  // Like `port`, `service` describes the subject of a command. The shared script selects it by name.
+  expect(shared.filter((each) => !each.endsWith(": service"))).toEqual([
+    // Bash before 4.3 can't pass arrays by reference.
+    ...["gone", "leaves", "made", "near", "new_paths", "old_paths"].map((name) => `place: ${name}`),
+  ]);
 });
 
 test("a caller supplies each variable from the environment", () => {
@@ -159,6 +169,11 @@ describe("the analysis", () => {
   ])("finds the leak in %j, unless the variable is local", (code) => {
     expect(declarationsOf(`f() { ${code}; }`)).toBe("a: internal x");
     expect(declarationsOf(`f() { local x; ${code}; }; g() (x=0; ${code})`)).toBe("");
+  });
+
+  test("finds a local that a callee uses", () => {
+    const code = "f() { local x=1 y=2; g; }; g() { local y; h; }; h() { echo $x $1; }";
+    expect(sharedLocals(scopesOf("a", code))).toEqual(["f: x"]);
   });
 
   test.each([

@@ -104,6 +104,17 @@ export function requiredDeclarations(scripts: readonly (readonly Scope[])[]): re
   return all.filter(({ file, keyword, name }) => keyword !== "internal" || !outputs.has(`${file} ${name}`));
 }
 
+/** The `local` variables that another function uses, as `FUNCTION: NAME`. */
+export function sharedLocals(scopes: readonly Scope[]): readonly string[] {
+  const functions = scopes.filter(({ name }) => name !== "");
+  const resolver = new Resolver(functions);
+  for (const scope of functions) resolver.freeIn(scope);
+  const shared = resolver.variables.flatMap(([declaration, ...uses]) =>
+    declaration?.kind === "local" && uses.some(({ scope }) => scope !== declaration.scope) ? [declaration] : [],
+  );
+  return [...new Set(shared.map(({ scope, name }) => `${scope.name}: ${name}`))].toSorted();
+}
+
 function declarationsOfScript(scopes: readonly Scope[]): readonly Declaration[] {
   const functions = scopes.filter(({ name }) => name !== "");
   const resolver = new Resolver(functions);

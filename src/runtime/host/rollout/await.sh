@@ -1,44 +1,48 @@
-# Waits for a service that has just started. If a function fails, $outcome has the reason.
+# Waits for a service that has just started.
 #
 #   tries=300       the seconds that the service has to become healthy
 #   expects=runs    staying up is enough, because the service can't be healthy yet, as with the first server of an ensemble
-#   deadline=300    the seconds from its stop ($down_since) after which an agent is rolled back to save its tasks; 0 for no limit
+#   deadline=300    the seconds from its stop after which an agent is rolled back to save its tasks; 0 for no limit
 #
-# health.sh defines the states, such as `starting` and `unknown`.
+# The result is printed as a _verdict_: the service's last state (health.sh), and after a failure also the reason. Examples are
+# `leading`, and `starting After 300 s, it was running but not ready.`
 #: environment deadline expects identifies silent_deadline tries
-#: reads deadline down_since identifies record release_field release_pages request silent_deadline tls_endpoint
-#: sets advice answer last_state outcome
+#: reads identifies record release_field release_pages request tls_endpoint
 
-# Waits until the service is healthy, and has the agent ID $1 if that isn't empty. Sets $last_state.
+# await AGENT_ID [DOWN_SINCE]: waits until the service is healthy, and has that ID if it isn't empty. Prints a verdict.
+# DOWN_SINCE is the value of $SECONDS at the service's stop. Without it, the deadlines don't apply.
 await() {
-  local first polls=0 started=$SECONDS
+  local agent_id=$1 down_since=${2-} first now=stopped polls=0 started=$SECONDS
   first=$(daemon_process)
   while :; do
     if [ $((polls += 1)) -le 40 ]; then sleep 0.1; else sleep 0.3; fi
-    is_alive "$first" || { outcome="It exited after $((SECONDS - started)) s."; return 1; }
+    is_alive "$first" || { echo "$now It exited after $((SECONDS - started)) s."; return 1; }
     # A health check would take processor time from a service that is still starting.
-    if has_health_check && has_no_listener; then last_state=unknown; else last_state=$(state); fi
-    if is_healthy "$last_state"; then
-      if { has_health_check || stays_up "$first"; } && has_identity "$1"; then return; fi
-    elif [ "${expects-}" = runs ] && stays_up "$first"; then
-      return
-    fi
-    if is_overdue "$last_state"; then
-      outcome="$((SECONDS - down_since)) s after its stop, $(describe "$last_state") Waiting longer would have put its tasks at risk."
+    if has_health_check && has_no_listener; then now=unknown; else now=$(state); fi
+    if is_started "$now" "$first" "$agent_id"; then echo "$now"; return; fi
+    if [ -n "$down_since" ] && is_overdue "$now" $((SECONDS - down_since)); then
+      echo "$now $((SECONDS - down_since)) s after its stop, $(describe "$now") Waiting longer would have put its tasks at risk."
       return 1
     fi
     [ $((SECONDS - started)) -lt "${tries:-300}" ] || break
   done
-  outcome="After ${tries:-300} s, $(describe "$last_state")"
+  echo "$now After ${tries:-300} s, $(describe "$now")"
   return 1
 }
 
-# Whether the remaining time is only enough for a rollback, before the masters give up on a service in this state.
+# is_started STATE PROCESS AGENT_ID
+is_started() {
+  if is_healthy "$1"; then { has_health_check || stays_up "$2"; } && has_identity "$3"
+  else [ "${expects-}" = runs ] && stays_up "$2"
+  fi
+}
+
+# is_overdue STATE SECONDS_DOWN: whether the remaining time is only enough for a rollback, before the masters give up on the service.
 is_overdue() {
   local limit=${deadline:-0}
   # The masters have a separate timeout for an agent that doesn't answer at all.
   [ "$1" != unknown ] || limit=${silent_deadline:-0}
-  [ "$limit" -gt 0 ] && [ $((SECONDS - down_since)) -ge "$limit" ]
+  [ "$limit" -gt 0 ] && [ "$2" -ge "$limit" ]
 }
 
 # Whether the process that `process` reported is still running. The init system's restarts would hide a crash loop.
@@ -71,17 +75,16 @@ has_version() {
 }
 
 # Looks for a line such as `Zookeeper version: 3.8.0` in the responses. A response without a version passes. No response at all
-# fails, unless a running process is enough.
+# fails, unless a running process is enough. After a failure, it prints a verdict with the state `unversioned` or `outdated`.
 runs_planned_version() {
   local answer page release
   release=$(print_version)
   for page in ${release_pages-}; do
     answer=$(query "$page")
-    if [ -z "$answer" ] && has_health_check && [ "${expects-}" != runs ]; then outcome="It doesn't report its version."; return 1; fi
-    matches "$release_field\"?: *\"?[0-9]" || continue
-    ! matches "$release_field\"?: *\"?${release//./\\.}([^0-9.]|$)" || return 0
-    outcome="It still runs the previous version, because $release isn't installed on this host."
-    advice="Install it, or give a command for that with [[variable install]]. Then [[again]]."
+    if [ -z "$answer" ] && has_health_check && [ "${expects-}" != runs ]; then echo "unversioned It doesn't report its version."; return 1; fi
+    matches "$answer" "$release_field\"?: *\"?[0-9]" || continue
+    ! matches "$answer" "$release_field\"?: *\"?${release//./\\.}([^0-9.]|$)" || return 0
+    echo "outdated It still runs the previous version, because $release isn't installed on this host."
     return 1
   done
 }

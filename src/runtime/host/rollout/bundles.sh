@@ -4,32 +4,30 @@
 # A bundle is stored like a service whose name is `bundle@NAME`, without a .program file. Three of its variables hold shell code,
 # which may be empty: $activate, $deactivate and $verify. An example is `systemctl restart zookeeper-backup.timer`.
 #
-# While a bundle changes, $work is the directory bundle@NAME.change. It has the new variables in `facts`, and former.tar with the
-# previous files. If it exists at the start, an earlier change was interrupted.
-#: reads activate deactivate digest owner planned_bundles records same service verify work
-#: sets began resumed same service work
+# While a bundle changes, the directory bundle@NAME.change has the new variables in `facts`, and former.tar with the previous
+# files. If it exists at the start, an earlier change was interrupted.
+#: reads activate deactivate digest records service verify
+#: sets service
 
-# Compares the bundles on the host with $planned_bundles, which has a line `BUNDLE ARCHIVE_DIGEST FACTS_DIGEST` for each.
-list_bundles() {
-  local service file facts owner state
-  for file in bundle@*.owner; do
-    [ -e "$file" ] || continue
-    service=${file%.owner} facts=${file%.owner}.facts
-    [ -e "$facts" ] || facts=$service.change/facts
-    read -r owner <"$file"
-    state=$(with_facts "$facts" bundle_state)
-    echo "bundle $service $state $owner"
-    # $same lists the bundles that this run won't touch. A firewall with temporary rules still changes when they are removed.
-    if [ "$state" = same ] && [ ! -e "$(temporary_rules)" ]; then same+="$service "; fi
-    with_facts "$facts" print_record bundle-record
-    list_temporary_rules
-  done
+# compare_bundle BUNDLE PLANNED: prints the facts of a bundle on this host, and succeeds if this run won't touch it. PLANNED has a line
+# `BUNDLE ARCHIVE_DIGEST FACTS_DIGEST` for each bundle of the cluster file.
+compare_bundle() {
+  local service=$1 facts=$1.facts owner state
+  [ -e "$facts" ] || facts=$service.change/facts
+  read -r owner <"$service.owner"
+  state=$(with_facts "$facts" bundle_state "$2")
+  echo "bundle $service $state $owner"
+  with_facts "$facts" print_record bundle-record
+  list_temporary_rules
+  # A firewall with temporary rules still changes when they are removed.
+  [ "$state" = same ] && [ ! -e "$(temporary_rules)" ]
 }
 
+# bundle_state PLANNED
 bundle_state() {
   if [ -e "$service.change" ] || [ ! -e "$service.tar" ] || [ ! -e "$service.files" ]; then echo drifted
   elif [ -n "$(drifted_files "$service.tar" "$(<"$service.files")")" ] || ! run_hook "${verify-}" 10 >/dev/null; then echo drifted
-  elif grep -qxF "$service $(sha256sum <"$service.tar" | cut -d ' ' -f 1) ${digest-}" <<<"$planned_bundles"; then echo same
+  elif grep -qxF "$service $(sha256sum <"$service.tar" | cut -d ' ' -f 1) ${digest-}" <<<"$1"; then echo same
   else echo changed
   fi
 }
@@ -54,16 +52,16 @@ deliver() {
 }
 
 replace_bundle() {
-  local problem owner=$1 work=$service.change resumed="" began
+  local problem owner=$1 resumed="" began
   began=$(date +%Y%m%d-%H%M%S)
-  [ ! -e "$work" ] || resumed=yes
-  if ! problem=$(save_bundle 2>&1); then
+  [ ! -e "$service.change" ] || resumed=yes
+  if ! problem=$(save_bundle "$owner" 2>&1); then
     [ -n "$resumed" ] || forget_delivery
     explain "${service#bundle@} was not changed, because its current files could not be saved:" "$problem"
     exit 4
   fi
   if problem=$({ deactivate_other "$service.facts" && place "new/$service.tar" && run_hook "$activate"; } 2>&1); then
-    commit_bundle && return
+    commit_bundle "$owner" "$began" && return
     echo "${service#bundle@} has its new files, but $records could not be updated. [[Again]]."
     exit 4
   fi
@@ -73,7 +71,9 @@ replace_bundle() {
   exit 1
 }
 
+# save_bundle OWNER
 save_bundle() {
+  local owner=$1 work=$service.change
   # An interrupted delivery may have activated its version, whose variables are about to be overwritten.
   mkdir -p "$work" && deactivate_other "$work/facts" || return
   write_atomically "new/$service.tar" archive && write_atomically "$work/facts" facts || return
@@ -82,7 +82,7 @@ save_bundle() {
   [ ! -e "$work/former.tar" ] || return 0
   # `own` has the paths that belong to the bundle now, and `all` adds the new ones. `keep_foreign` archives those that mesosc
   # didn't write, and `keep_replaced` later moves that archive to a permanent place.
-  write_atomically "$work/new.files" contents "new/$service.tar" && write_atomically "$work/own" own_paths &&
+  write_atomically "$work/new.files" contents "new/$service.tar" && write_atomically "$work/own" own_paths "$work" &&
     write_atomically "$work/all" sort -u "$work/own" "$work/new.files" && keep_foreign && pack "$work/former.tar" "$work/all"
 }
 
@@ -109,19 +109,21 @@ takes_place_of() {
   [[ $service == *-firewall ]] || [ "$(stored_hook "$1" deactivate)" = "$deactivate" ]
 }
 
+# commit_bundle OWNER BEGAN
 commit_bundle() {
-  keep_replaced && write_atomically "$service.owner" echo "$owner" && write_atomically "$service.facts" cat "$work/facts" &&
+  local owner=$1 work=$service.change
+  keep_replaced "$2" && write_atomically "$service.owner" echo "$owner" && write_atomically "$service.facts" cat "$work/facts" &&
     mv -f "$work/new.files" "$service.files" && mv -f "new/$service.tar" "$service.tar" && sync && rm -rf "$work"
 }
 
 restore_bundle() {
   # The activation has failed, so a failure to undo it must not prevent the rollback.
   if [ ! -e "$service.facts" ] || ! takes_place_of "$service.facts"; then run_hook "$deactivate"; fi
-  place "$work/former.tar" && run_stored_hook "$service.facts" activate && forget_delivery
+  place "$service.change/former.tar" && run_stored_hook "$service.facts" activate && forget_delivery
 }
 
 forget_delivery() {
-  rm -rf "$work" "new/$service.tar" && { [ -e "$service.facts" ] || rm -f "$service.owner"; }
+  rm -rf "$service.change" "new/$service.tar" && { [ -e "$service.facts" ] || rm -f "$service.owner"; }
 }
 
 # Prints the files of a bundle that is about to be removed, for the operator's diff: `old PATH: LINE` for each of their lines.
@@ -130,15 +132,15 @@ removed_lines() {
 }
 
 remove_bundle() {
-  local problem service=$1 work=$1.change resumed=""
+  local problem service=$1
   open_under_lock
-  [ ! -e "$work" ] || resumed=yes
   problem=$(end_bundle 2>&1) && return
   explain "${service#bundle@} is still on this host, because it could not be removed:" "$problem"
   exit 4
 }
 
 end_bundle() {
+  local work=$service.change
   mkdir -p "$work" && run_stored_hook "$work/facts" deactivate && run_stored_hook "$service.facts" deactivate && remove_files || return
   # The owner is deleted last, so that the next run resumes an interrupted removal.
   sync && rm -rf "$work" "new/$service.tar" "$service".{tar,files,facts} && rm -f "$service.owner"

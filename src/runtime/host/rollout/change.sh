@@ -32,53 +32,55 @@
 #
 # After the change, the directory is renamed to SERVICE.undo until the end of the run, and also holds the previous records.
 #: environment backup_id drain_seconds fresh imported probed probed_id resync undrained
-#: reads began data directories identity_file last_state load_image may_lack_flock owner probed program records rewritten service
-#: reads services switched_off work
-#: sets began down_since fresh outcome resumed service since work
+#: reads data directories identity_file load_image may_lack_flock probed program records rewritten service services switched_off
+#: sets fresh service
 
 # The data moves from $current_directories to $directories. $former_directories only differs from $current_directories after an
 # interrupted run. `abort_change` exits.
 change() {
-  local problem owner=$1 work=$service.change began state_before agent_id initial_fresh former_directories current_directories
-  local stopped_others resumed="" retired="" since="" outcome="" last_state down_since backup_script
-  read_backup_script
+  local owner=$1 work=$service.change backup_script problem state_before agent_id initial_fresh former_directories
+  local current_directories down_since stopped_others since verdict resumed="" retired=""
+  backup_script=$(read_backup_script)
   # The change finishes even if the playbook is killed.
   trap '' HUP PIPE
   open_records
   ! is_held_for_restore || refuse_restore "A restore of $service was interrupted on this host. Run it again to finish it."
   refuse_replaced_data
   [ ! -e "$work/former.tar" ] || resumed=yes
-  problem=$(begin 2>&1) || abort_change "$problem" 1 ""
-  { read -r began; read -r state_before; read -r agent_id; read -r initial_fresh; } <"$work/began"
+  problem=$(begin 2>&1) || abort_change "$problem" 1 "" "$resumed"
+  { read -r _; read -r state_before; read -r agent_id; read -r initial_fresh; } <"$work/began"
   agent_id=$(identity_to_keep "$agent_id")
   # A member that began to rejoin with its data keeps it, even if this run says fresh=True. Since the interruption, it may have
   # acknowledged writes that only one other member has.
   [ "$initial_fresh" != kept ] || [ "${resync-}" = True ] || fresh=kept
   refuse_data_loss "$initial_fresh"
-  problem=$(pull_image 2>&1) || abort_change "$problem" 1 "$state_before"
+  problem=$(pull_image 2>&1) || abort_change "$problem" 1 "$state_before" "$resumed"
   # This completes or abandons an interrupted move of the data. It fails if the service has used both copies since.
-  problem=$(settle_switch 2>&1) || abort_change "$problem" $? "$state_before"
+  problem=$(settle_switch 2>&1) || abort_change "$problem" $? "$state_before" "$resumed"
   former_directories=$(with_deployed_variables print_directories) current_directories=$(data_directories)
   down_since=$SECONDS
-  problem=$(save 2>&1 && add_boot_hook 2>&1) || abort_change "$problem" $? "$state_before"
+  problem=$(save "$owner" 2>&1 && add_boot_hook 2>&1) || abort_change "$problem" $? "$state_before" "$resumed"
   # With $drain_seconds, this shuts down an agent and its tasks.
   retire || exit 2
   retired=${drain_seconds:+yes}
-  problem=$(stop_predecessor 2>&1 && stop_for_backup 2>&1) || abort_change "$problem" $? "$state_before" "$retired"
+  problem=$(stop_predecessor 2>&1 && stop_for_backup 2>&1) || abort_change "$problem" $? "$state_before" "$resumed" "$retired"
   if [ -n "${backup_id-}" ]; then
-    problem=$(back_up_stopped 2>&1) || { report_fact backup-failed && abort_change "$problem" 1 "$state_before" "$retired"; }
+    problem=$(back_up_stopped "$backup_script" 2>&1) ||
+      { report_fact backup-failed && abort_change "$problem" 1 "$state_before" "$resumed" "$retired"; }
     cat "$work/backup"
   fi
-  problem=$(put_in_place "$former_directories" "$current_directories" 2>&1) || abort_change "$problem" $? "$state_before" "$retired"
+  problem=$(put_in_place "$former_directories" "$current_directories" 2>&1) ||
+    abort_change "$problem" $? "$state_before" "$resumed" "$retired"
   # The start guard keeps a paused service from starting with its previous files.
   rm -f "$service.paused"
   [ "${resync-}" != True ] || allow_start
   stopped_others=$(stop_others "$state_before")
-  # `verify_takeover` fails if the predecessor is back, and has answered the health check in place of the new service.
-  if restart_cleanly && await "$([ "${fresh-}" = True ] || echo "$agent_id")" && has_version && verify_takeover; then
-    finish "$state_before" "$former_directories"
+  reload_and_stop
+  since=$(log_position)
+  if verdict=$(start_new_files "$([ "${fresh-}" = True ] || echo "$agent_id")" "$down_since"); then
+    finish "$state_before" "$former_directories" "$since" "$verdict"
   else
-    fail_and_roll_back "$state_before" "$agent_id" "$former_directories" "$stopped_others"
+    fail_and_roll_back "$state_before" "$agent_id" "$former_directories" "$stopped_others" "$since" "$verdict"
   fi
 }
 
@@ -100,6 +102,7 @@ open_records() {
 }
 
 begin() {
+  local work=$service.change
   rm -rf "$service.undo" && mkdir -p "$work" || return
   # Earlier versions left the archive here after an interrupted run.
   [ ! -e "$service.former.tar" ] || mv "$service.former.tar" "$work/former.tar" || return
@@ -108,6 +111,12 @@ begin() {
 
 describe_beginning() {
   date +%Y%m%d-%H%M%S && echo "${probed:-$(with_deployed_variables state)}" && echo "$(with_deployed_variables identity)" && echo "${fresh-}"
+}
+
+# Prints the start time of the change, such as 20270108-133500. It names everything that the change moves aside.
+start_of_change() {
+  local began
+  read -r began <"$service.change/began" && echo "$began"
 }
 
 # Prints the ID that an agent has to keep, if it had the identity $1. An agent that was retired doesn't get its ID back.
@@ -124,7 +133,7 @@ refuse_replaced_data() {
 
 # Refuses to discard the data of a running service. A resumed change has already passed this check, if it began with fresh=True ($1).
 refuse_data_loss() {
-  local initial_fresh=$1
+  local initial_fresh=$1 work=$service.change
   if [ "${fresh-}" != True ] || [ -z "$data" ]; then return; fi
   if [ "${resync-}" = True ]; then refuse_resync; return; fi
   if [ -e "$work/former.tar" ] && [ "$initial_fresh" = True ]; then return; fi
@@ -139,6 +148,7 @@ refuse_data_loss() {
 # An unresponsive member may be healthy, and may hold writes that only one other member has. So a resync requires a member that is
 # known to be down, or `sole`: it leads without the votes of others, so it isn't serving as a member of this cluster.
 refuse_resync() {
+  local work=$service.change
   case $(with_deployed_variables state) in new | stopped | paused | restarting | starting | sole) return ;; esac
   echo "$service is running here and may be healthy, so its data was not discarded. Nothing was changed here."
   echo "To resync it, stop $service on this host, and [[again]]. Otherwise, remove this host from [[variable resync]]."
@@ -153,13 +163,14 @@ pull_image() {
   check_permit
 }
 
-# Backs up everything that the change may replace.
+# save OWNER: backs up everything that the change may replace.
 save() {
+  local owner=$1 work=$service.change
   write_atomically "new/$service.tar" archive && write_atomically "$work/facts" facts && write_atomically "$work/owner" echo "$owner" &&
     write_atomically "$work/program" echo "$program" || return
   # After an interrupted run, the host no longer has the previous files, so the first backup is kept.
   if [ ! -e "$work/former.tar" ]; then
-    write_atomically "$work/new.files" contents "new/$service.tar" && write_atomically "$work/own" own_paths &&
+    write_atomically "$work/new.files" contents "new/$service.tar" && write_atomically "$work/own" own_paths "$work" &&
       write_atomically "$work/all" sort -u "$work/own" "$work/new.files" && keep_foreign && pack "$work/former.tar" "$work/all" || return
   fi
   # If the change is interrupted, the next run needs the owner of the service.
@@ -168,7 +179,7 @@ save() {
 
 # Saves the unmanaged files, which match neither the deployed nor the new ones.
 keep_foreign() {
-  local archive
+  local archive work=$service.change
   # Usually, the service has exactly the deployed files.
   if sort -u "$service.files" 2>/dev/null | cmp -s - "$work/all" && is_in_place "$service.tar"; then return 0; fi
   rm -rf "$work/known" || return
@@ -181,7 +192,7 @@ keep_foreign() {
 }
 
 foreign_files() {
-  local path paths
+  local path paths work=$service.change
   write_atomically "$work/there" existing_files "$work/all" && mapfile -t paths <"$work/there" || return
   for path in "${paths[@]}"; do
     # The daemon rewrites these files itself.
@@ -207,7 +218,7 @@ is_same() {
 
 # put_in_place FORMER_DIRECTORIES CURRENT_DIRECTORIES
 put_in_place() {
-  local former_directories=$1 current_directories=$2 result
+  local former_directories=$1 current_directories=$2 work=$service.change result
   # In the first rollout (no .files), a package's init script may have started the daemon. If only that script can stop it, this
   # must happen before the script is replaced, because the generated one may use a different PID file.
   if [ ! -e "$service.files" ] && is_running && depends_on_stop_command; then stop_and_wait && await_free_port || return; fi
@@ -248,14 +259,17 @@ is_port_freed_within() {
 }
 
 start_empty() {
-  forget_identity && each_data_dir empty_data_dir "$directories" "$directories" || return
+  local began work=$service.change
+  began=$(start_of_change) && forget_identity && each_data_dir empty_data_dir "$directories" "$directories" "$began" || return
   { [ ! -e "$service.data" ] || mv -f "$service.data" "$work/marker"; } &&
     write_atomically "$work/directories" print_directories && : >"$work/emptied"
 }
 
 undo_start_empty() {
-  [ ! -e "$work/emptied" ] || { each_data_dir discard_data_dir "$directories" "$directories" && rm "$work/emptied"; } || return
-  each_data_dir undo_empty_data_dir "$directories" "$directories" && recall_identity && rm -f "$work/directories" || return
+  local began work=$service.change
+  began=$(start_of_change) || return
+  [ ! -e "$work/emptied" ] || { each_data_dir discard_data_dir "$directories" "$directories" "$began" && rm "$work/emptied"; } || return
+  each_data_dir undo_empty_data_dir "$directories" "$directories" "$began" && recall_identity && rm -f "$work/directories" || return
   # Without a saved marker, any marker is from the failed start. It stays after a resync, so that the guard refuses empty data.
   if [ -e "$work/marker" ]; then mv -f "$work/marker" "$service.data"; elif [ "${resync-}" != True ]; then forget_marker; fi
 }
@@ -263,10 +277,11 @@ undo_start_empty() {
 # Without this file, an agent starts as a new one.
 forget_identity() {
   if [ -z "${identity_file-}" ] || ! exists "${identity_file#/}"; then return 0; fi
-  cp -a "$identity_file" "$work/identity" && rm -f "$identity_file"
+  cp -a "$identity_file" "$service.change/identity" && rm -f "$identity_file"
 }
 
 recall_identity() {
+  local work=$service.change
   if [ ! -e "$work/identity" ] && [ ! -L "$work/identity" ]; then return 0; fi
   cp -aT --remove-destination "$work/identity" "$identity_file"
 }
@@ -293,13 +308,22 @@ is_new_host() {
   [ "$state_before" = new ] && [ -z "${imported-}" ]
 }
 
-# If the port is still taken while the service is stopped, another process would answer the health check.
-restart_cleanly() {
+# start_new_files AGENT_ID DOWN_SINCE: starts the stopped service, and prints a verdict (await.sh).
+start_new_files() {
+  local verdict reason
+  start_cleanly || return
+  verdict=$(await "$1" "$2") || { echo "$verdict"; return 1; }
+  has_version || return
+  # If the predecessor is back, it has answered the health check in place of the new service.
+  reason=$(verify_takeover) || { echo "$verdict $reason"; return 1; }
+  echo "$verdict"
+}
+
+# Starts the stopped service, or prints a verdict. If its port is still taken, another process would answer the health check.
+start_cleanly() {
   local reason
-  reload_and_stop
-  since=$(log_position)
-  if ! is_port_freed_within 5; then outcome="Its $(describe_port_holder), which is not part of the service."; return 1; fi
-  reason=$(start_or_explain) || { outcome="It could not be started.${reason:+ $reason}"; return 1; }
+  if ! is_port_freed_within 5; then echo "stopped Its $(describe_port_holder), which is not part of the service."; return 1; fi
+  reason=$(start_or_explain) || { echo "stopped It could not be started.${reason:+ $reason}"; return 1; }
 }
 
 # A script that fails before it opens its log only prints the cause. That goes to a file, because a daemon could keep a pipe open.
@@ -313,14 +337,14 @@ start_or_explain() {
   return "$status"
 }
 
-# finish STATE_BEFORE FORMER_DIRECTORIES: the service is healthy, so its new files become the target of future rollbacks.
+# finish STATE_BEFORE FORMER_DIRECTORIES LOG_POSITION STATE: the new files work, so they become the target of future rollbacks.
 finish() {
-  local state_before=$1 former_directories=$2 revertible=""
+  local state_before=$1 former_directories=$2 since=$3 now=$4 work=$service.change began revertible=""
   if is_healthy "$state_before" && [ "${fresh-}" != True ] && ! cmp -s "$service.tar" "new/$service.tar"; then revertible=yes; fi
   register_or_warn
   echo "$since" >"$work/since"
-  if write_data_id && keep_replaced && keep_records && commit_records && mv -T "$work" "$service.undo"; then
-    each_data_dir print_moved_aside "$former_directories" "$directories" | sort -u
+  if began=$(start_of_change) && write_data_id && keep_replaced "$began" && keep_records && commit_records && mv -T "$work" "$service.undo"; then
+    each_data_dir print_moved_aside "$former_directories" "$directories" "$began" | sort -u
     describe_handover
     [ -z "$revertible" ] || report_fact revertible
   else
@@ -328,13 +352,13 @@ finish() {
   fi
   # Later steps rely on these files, so a power cut must not bring back the previous ones.
   sync
-  report_process "$last_state"
+  report_process "$now"
   report_identity
   report_host
 }
 
 keep_records() {
-  local kind
+  local kind work=$service.change
   [ ! -e "$work/records" ] || return 0
   rm -rf "$work/records.part" && mkdir "$work/records.part" || return
   for kind in facts files tar; do [ ! -e "$service.$kind" ] || cp -p "$service.$kind" "$work/records.part/$kind" || return; done
@@ -342,12 +366,14 @@ keep_records() {
 }
 
 commit_records() {
+  local work=$service.change
   write_atomically "$service.facts" cat "$work/facts" && mv -f "$work/owner" "$service.owner" && mv -f "$work/program" "$service.program" &&
     mv -f "$work/new.files" "$service.files" && rm -f "$service.ended" "$service.next.tar" && mv -f "new/$service.tar" "$service.tar"
 }
 
+# keep_replaced BEGAN
 keep_replaced() {
-  local saved=replaced/$service-$began.tar
+  local work=$service.change saved=replaced/$service-$1.tar
   [ ! -e "$work/replaced.tar" ] || mv -f "$work/replaced.tar" "$saved" || return
   [ -e "$saved" ] || return 0
   echo "Replaced files that mesosc didn't write. To restore them: tar -xf $records/$saved -C /"

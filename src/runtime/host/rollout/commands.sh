@@ -130,8 +130,8 @@
 # last_quorum. Unmanaged files that mesosc had to replace are archived in `replaced`, and the command prints `replaced PATH` for
 # each.
 #: environment holder last_quorum restore
-#: reads directories records service work
-#: sets resumed service work
+#: reads directories records service
+#: sets service
 
 # A service's script starts with its variables, and ends with its archive.
 facts() {
@@ -196,7 +196,7 @@ pause() {
 
 # Only supported for a daemon with a single data directory.
 hand_over() {
-  local directory work=$service.change
+  local directory
   pause || exit
   directory=$(first_data_dir "$(data_directories)")
   set -o pipefail
@@ -217,11 +217,11 @@ take_over() {
 
 # A service that now belongs to another cluster keeps running.
 stop() {
-  local service work owner resumed="" cluster=$1 result=0
+  local service owner cluster=$1 result=0
   trap '' HUP PIPE
   open_records
   for service in "${@:2}"; do
-    work=$service.change owner=$cluster
+    owner=$cluster
     [ ! -e "$service.owner" ] || read -r owner <"$service.owner"
     if [ "$owner" = "$cluster" ]; then end_service || result=4; fi
   done
@@ -230,10 +230,10 @@ stop() {
 
 # Removes $service: ends an agent's tasks, takes a last backup if one was requested, stops the service, and deletes its files.
 end_service() {
-  local problem backup_script was_running=
+  local problem script was_running=
   retire || return
   ! is_daemon_running || was_running=yes
-  if has_last_backup && ! problem=$({ stop_and_wait && await_free_port && read_backup_script && take_backup; } 2>&1); then
+  if has_last_backup && ! problem=$({ stop_and_wait && await_free_port && script=$(read_backup_script) && take_backup "$script"; } 2>&1); then
     [ -z "$was_running" ] || start_as_before
     explain "The backup of $service has failed, so it was not removed:" "$problem"
     report_fact backup-failed
@@ -267,6 +267,7 @@ end_service() {
 }
 
 remove_files() {
+  local work=$service.change
   mkdir -p "$work" && tar -cf "$work/none.tar" -T /dev/null && place "$work/none.tar" || return
   # An interrupted change may have replaced files that mesosc didn't write.
   [ ! -e "$work/replaced.tar" ] || mv "$work/replaced.tar" "replaced/$service-$(date +%Y%m%d-%H%M%S).tar"

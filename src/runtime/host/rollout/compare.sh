@@ -107,18 +107,18 @@ lines() {
   {
     grep -m 1 '^release: ' "$records/$service.lines" 2>/dev/null
     { archive | contents -; cat_existing "$records/$service.files"; unmanaged_options "$(archive | contents -)"; overriding_files; } |
-      grep -vF -e "${records#/}/" | LC_ALL=C sort -u | while read -r path; do is_library "$path" || lines_of "/$path"; done
+      grep -vF -e "${records#/}/" | LC_ALL=C sort -u | while read -r path; do is_library "$path" || lines_of "/$path" "$new" "$known"; done
   } | sed 's/^/old /'
   printf 'new %s\n' "${new//$'\n'/$'\n'new }"
 }
 
-# Prints the host's file $1 in the format of SERVICE.lines. $new has the new lines, and $known adds the deployed ones.
+# lines_of PATH NEW KNOWN: prints the host's file in the format of SERVICE.lines. NEW has the new lines; KNOWN adds the deployed ones.
 #
 #   a deployed link that starts the service at boot   as it was deployed, because the system may rename it
 #   a file whose new version has secrets              only whether it differs
 #   a file that only its owner can access             `(not shown)`, like a file that mesosc doesn't generate
 lines_of() {
-  local line content
+  local new=$2 known=$3 line content
   if is_boot_link "${1#/}" && grep -qsxF -e "${1#/}" "$records/$service.files" && starts_at_boot; then grep -sF -e "$1 → " "$records/$service.lines"
   elif [ -L "$1" ]; then echo "$1 → $(readlink "$1")"
   elif [ ! -f "$1" ]; then return
@@ -130,16 +130,17 @@ lines_of() {
     mapfile -t content <"$1"
     for line in "${content[@]}"; do
       printf '%s: ' "$1"
-      without_secrets "$1" "$line"
+      without_secrets "$1" "$line" "$known"
       echo
     done
   fi
 }
 
+# without_secrets PATH LINE KNOWN
 # Any line that mesosc didn't write may contain a secret. Only numbers and booleans for mesosc's own keys are shown.
 # If mesosc wrote `tickTime=2000`, then `tickTime=3000` is shown, but `password=abc` becomes `password=(not shown)`.
 without_secrets() {
-  local key="" plain='^([0-9.]+[a-zA-Z]{0,6}|true|false)?$'
+  local known=$3 key="" plain='^([0-9.]+[a-zA-Z]{0,6}|true|false)?$'
   [[ ! $2 =~ ^(export\ )?[A-Za-z_][A-Za-z0-9_.-]*= ]] || key=${BASH_REMATCH[0]}
   if [[ $known == *$'\n'"$1: $2"$'\n'* ]]; then printf %s "$2"
   elif [[ $known == *$'\n'"$1: $key"* && ${2#"$key"} =~ $plain ]]; then printf %s "$2"

@@ -11,17 +11,16 @@
 # Before each start, the service's start guard lists these directories in SERVICE.data, and later refuses to start if one of them
 # is empty.
 #: environment data_id
-#: reads began data directories records service user work
-#: sets found stamp
-#: internal data_dirs
+#: reads data directories records service user
+#: sets stamp
 
 # The start guard creates this file in each data directory, so that none is ever empty. The first one has the ID that all members
 # share.
 stamp=mesosc.id
 
-# Calls a function for each data directory: FUNCTION FROM TO PATTERNS. $2 and $3 are two values of `directories`. For a move of
-# the logs to /data/zk-log, the call is `FUNCTION /srv/zk-log/version-2 /data/zk-log/version-2 'log.*'`. If nothing moves, the
-# caller passes the same directories twice.
+# each_data_dir FUNCTION SOURCES TARGETS [ARGUMENT…]: calls `FUNCTION FROM TO PATTERNS ARGUMENT…` for each data directory.
+# SOURCES and TARGETS are two values of `directories`. For a move of the logs to /data/zk-log, the call is
+# `FUNCTION /srv/zk-log/version-2 /data/zk-log/version-2 'log.*'`. If nothing moves, the caller passes the same directories twice.
 each_data_dir() {
   local part source target parts=$data$'\n' sources=$2$'\n' targets=$3$'\n' line_end=$'\n'
   while [ -n "$parts" ]; do
@@ -31,33 +30,38 @@ each_data_dir() {
     source=${source:-${2%%"$line_end"*}} target=${target:-${3%%"$line_end"*}}
     [[ -n $part && $source == /* && $target == /* ]] || continue
     [ "${part%% *}" = . ] || source=$source/${part%% *} target=$target/${part%% *}
-    "$1" "${source%/}" "${target%/}" "${part#* }" || return
+    "$1" "${source%/}" "${target%/}" "${part#* }" "${@:4}" || return
   done
 }
 
-# Fills `found` with the files in a directory that match the patterns.
-find_data() {
+# with_data_files DIRECTORY PATTERNS COMMAND…: runs the command with the matching files as further arguments, if there are any.
+with_data_files() {
   local path pattern
-  local -a patterns
-  found=()
-  read -ra patterns < <(printf '%s\n' "$2")
-  for pattern in "${patterns[@]}"; do
+  local -a globs found=()
+  read -ra globs < <(printf '%s\n' "$2")
+  for pattern in "${globs[@]}"; do
     for path in "$1"/$pattern; do [ ! -e "$path" ] || [ "$path" = "$1/$stamp" ] || found+=("$path"); done
   done
+  [ ${#found[@]} = 0 ] || "${@:3}" "${found[@]}"
 }
 
+# copy_data_dir FROM TO PATTERNS BEGAN, where BEGAN is the start time of the change, such as 20270108-133500.
 copy_data_dir() {
-  local copy=$2/.mesosc-$service
-  local -a found
-  if [ ! -d "$1" ] || [ "$1" -ef "$2" ]; then return 0; fi
+  local from=$1 to=$2 patterns=$3 began=$4
+  if [ ! -d "$from" ] || [ "$from" -ef "$to" ]; then return 0; fi
   # An interrupted run may have copied some of the data. With swapped arguments, `remove_copied_data` deletes those copies from TO.
-  remove_copied_data "$2" "$1" "$3" && mkdir_like "$1" "$2" && move_aside "$2" "$3" || return
-  find_data "$1" "$3"
-  [ ${#found[@]} -gt 0 ] || return 0
+  remove_copied_data "$to" "$from" "$patterns" && mkdir_like "$from" "$to" || return
+  # Data that an earlier service left in the directory may still be needed.
+  with_data_files "$to" "$patterns" move_aside "$to" "$to.$began" && with_data_files "$from" "$patterns" copy_into "$to"
+}
+
+# copy_into DIRECTORY FILE…
+copy_into() {
+  local copy=$1/.mesosc-$service
   mkdir "$copy" || return
   # On the same file system, hard links are enough.
-  cp -al -t "$copy" "${found[@]}" 2>/dev/null || { rm -rf "$copy" && mkdir "$copy" && cp -a -t "$copy" "${found[@]}"; } || return
-  mv -t "$2" "$copy"/* && rmdir "$copy"
+  cp -al -t "$copy" "${@:2}" 2>/dev/null || { rm -rf "$copy" && mkdir "$copy" && cp -a -t "$copy" "${@:2}"; } || return
+  mv -t "$1" "$copy"/* && rmdir "$copy"
 }
 
 # Other users get no access, even if $1 allows it: a parent may have protected $1, as /var/lib/zookeeper does in Debian's package.
@@ -65,45 +69,47 @@ mkdir_like() {
   [ -d "$2" ] || { mkdir -p "$2" && chown --reference="$1" "$2" && chmod --reference="$1" "$2" && chmod o= "$2"; }
 }
 
-# Data that an earlier service left in the directory may still be needed.
+# move_aside DIRECTORY ASIDE FILE…
 move_aside() {
-  local -a found
-  find_data "$1" "$2"
-  [ ${#found[@]} -gt 0 ] || return 0
-  mkdir_like "$1" "$1.$began" && mv --backup=numbered -t "$1.$began" "${found[@]}"
+  mkdir_like "$1" "$2" && mv --backup=numbered -t "$2" "${@:3}"
 }
 
 # Removes the files from FROM that were copied to TO. Files that differ from the copy are kept.
 remove_copied_data() {
-  local path
-  local -a found
   if [ ! -d "$1" ] || [ "$1" -ef "$2" ]; then return 0; fi
-  find_data "$1" "$3"
-  for path in "${found[@]}"; do
-    if [ "$path" -ef "$2/${path##*/}" ] || diff -rq "$path" "$2/${path##*/}" >/dev/null 2>&1; then rm -rf "$path"; fi
-  done
+  with_data_files "$1" "$3" remove_if_copied "$2"
   rm -rf "$1/.mesosc-$service"
   [ "$(ls -A "$1")" != "$stamp" ] || rm -f "$1/$stamp"
   rmdir "$1" 2>/dev/null
   return 0
 }
 
-# Renames TO to TO.$began, and creates it again, because a new member must not start with the data of an earlier service. If
-# TO.$began exists, an interrupted run has already done that. Whatever TO has received since is then moved to TO.$began-unused.
+# remove_if_copied TO FILE…
+remove_if_copied() {
+  local path
+  for path in "${@:2}"; do
+    if [ "$path" -ef "$1/${path##*/}" ] || diff -rq "$path" "$1/${path##*/}" >/dev/null 2>&1; then rm -rf "$path"; fi
+  done
+}
+
+# Renames TO to TO.BEGAN, and creates it again, because a new member must not start with the data of an earlier service. If
+# TO.BEGAN exists, an interrupted run has already done that. Whatever TO has received since is then moved to TO.BEGAN-unused.
+# This function and the next two take the arguments of `copy_data_dir`.
 empty_data_dir() {
-  local aside=$2.$began
-  [ -d "$2" ] || return 0
-  if [ -e "$aside" ]; then discard_data_dir "$@"; else mv -T "$2" "$aside"; fi && mkdir_like "$aside" "$2"
+  local to=$2 aside=$2.$4
+  [ -d "$to" ] || return 0
+  if [ -e "$aside" ]; then discard_data_dir "$@"; else mv -T "$to" "$aside"; fi && mkdir_like "$aside" "$to"
 }
 
 # The leftovers of a failed first start must not be mistaken for a member's data.
 discard_data_dir() {
-  [ ! -d "$2" ] || rmdir "$2" 2>/dev/null || mv -T --backup=numbered "$2" "$2.$began-unused"
+  local to=$2 began=$4
+  [ ! -d "$to" ] || rmdir "$to" 2>/dev/null || mv -T --backup=numbered "$to" "$to.$began-unused"
 }
 
 undo_empty_data_dir() {
-  local aside=$2.$began
-  [ ! -d "$aside" ] || { discard_data_dir "$@" && mv -T "$aside" "$2"; }
+  local to=$2 aside=$2.$4
+  [ ! -d "$aside" ] || { discard_data_dir "$@" && mv -T "$aside" "$to"; }
 }
 
 print_user() {
@@ -120,16 +126,16 @@ chown_data() {
 }
 
 print_moved_aside() {
-  local path
-  for path in "$2.$began"*; do
+  local to=$2 began=$4 path
+  for path in "$to.$began"*; do
     [ ! -e "$path" ] || echo "The earlier data was moved to $path. Remove it if you don't need it."
   done
 }
 
 list_kept_data() {
   local path
-  local -a data_dirs=()
-  each_data_dir add_data_dir "$directories" "$directories"
+  local -a data_dirs
+  mapfile -t data_dirs < <(list_data_dirs "$directories")
   for path in "${data_dirs[@]}"; do ! has_entries "$path" || echo "kept $service $path"; done
 }
 
@@ -137,8 +143,8 @@ list_kept_data() {
 # (status 2).
 list_volatile_data() {
   local path reason
-  local -a data_dirs=()
-  each_data_dir add_data_dir "$directories" "$directories"
+  local -a data_dirs
+  mapfile -t data_dirs < <(list_data_dirs "$directories")
   for path in "${data_dirs[@]}"; do
     has_entries "$path" || continue
     reason=$(volatile_storage "$path")
@@ -155,6 +161,7 @@ print_directories() {
 
 # Prints the current data directories. An interrupted change may have moved the data.
 data_directories() {
+  local work=$records/$service.change
   if [ -e "$work/directories" ]; then cat "$work/directories"; else with_deployed_variables print_directories; fi
 }
 
@@ -162,10 +169,10 @@ data_directories() {
 # $1 has the current directories. The mounts of the new ones are checked too, because the data is about to move there.
 data_state() {
   local directory found first
-  local -a data_dirs=() current recorded=()
-  each_data_dir add_data_dir "$1" "$1"
-  current=("${data_dirs[@]}") first=${data_dirs[0]-}
-  each_data_dir add_data_dir "$directories" "$directories"
+  local -a current data_dirs recorded=()
+  mapfile -t current < <(list_data_dirs "$1")
+  mapfile -t data_dirs < <(list_data_dirs "$1" "$directories")
+  first=${current[0]-}
   for directory in "${data_dirs[@]}"; do
     found=$(missing_mount "$directory")
     case $? in
@@ -193,16 +200,25 @@ has_entries() {
   return 1
 }
 
-add_data_dir() {
-  local path
-  for path in "${data_dirs[@]}"; do [ "$path" != "$1" ] || return 0; done
-  data_dirs+=("$1")
+# Lists the data directories for each given value of `directories`, without repetitions: `/srv/zk/version-2`.
+list_data_dirs() {
+  local each path listed=$'\n'
+  for each; do
+    while IFS= read -r path; do
+      [[ $listed == *$'\n'"$path"$'\n'* ]] || listed+=$path$'\n'
+    done < <(each_data_dir print_data_dir "$each" "$each")
+  done
+  printf %s "${listed#$'\n'}"
+}
+
+print_data_dir() {
+  printf '%s\n' "$1"
 }
 
 first_data_dir() {
-  local -a data_dirs=()
-  each_data_dir add_data_dir "$1" "$1"
-  printf '%s\n' "${data_dirs[0]-}"
+  local all
+  all=$(each_data_dir print_data_dir "$1" "$1")
+  printf '%s\n' "${all%%$'\n'*}"
 }
 
 read_data_id() {

@@ -1,7 +1,7 @@
 # Reports the evidence for `mesosc status --ssh`, and changes nothing. src/operations/status/events/host-report.ts reads the lines.
 #: environment leader_ports
 #: reads data log_levels peers port records
-#: sets service work
+#: sets service
 
 # Besides the lines `locked` and `history` of `gather`, it prints the host's clock, the times at which the kernel's OOM
 # killer has struck, and what keeps the host busy. With the argument `all`, the history is complete.
@@ -173,7 +173,7 @@ log_of_run() {
 }
 
 report_surroundings() {
-  local node host peer_port work=$records/$service.change
+  local node host peer_port
   [ -z "${port-}" ] || report_intruder
   [ -n "${data-}" ] || return 0
   report_data

@@ -4,8 +4,9 @@
 # to the old files remain until the swap is complete. Both sets are in hidden directories, which no daemon reads as options.
 #
 # Paths in lists have no first slash. The current directory is /var/lib/mesosc, where SERVICE.files lists the files of each
-# deployed service. $work is the directory of the current change, in which `tried` lists the paths of all attempts so far.
-#: reads record resumed service work
+# deployed service. WORK is the directory of the current change, in which `new.files` lists the new paths, and `tried` those of
+# all attempts so far.
+#: reads record service
 #: internal gone made
 
 # write_atomically FILE COMMAND…
@@ -28,37 +29,41 @@ contents() (
   LC_ALL=C tar -tvf "$1" | sed -E 's/^(.)[^ ]+( +[^ ]+){4} /\1/; s/^d(.*[^/])$/d\1\//; s/^(l.*) -> .*/\1/; s/^.//'
 )
 
-# Lists the paths that belong to the service: its deployed files, the files of an interrupted run, and files that would override
-# the new ones. Files come before their directories.
+# own_paths WORK: lists the service's deployed files, the files of an interrupted run, and files that would override the new
+# ones. Files come before their directories.
 # `unmanaged_options` are extra files in a directory where each file is an option, such as /etc/mesos-master. `overriding_files`
 # take precedence from elsewhere, such as a systemd drop-in.
 own_paths() (
   set -o pipefail
-  { cat_existing "$service.files" "$work/tried" && unmanaged_options "$(<"$work/new.files")" && overriding_files && own_links; } | sort -ru
+  new_files=$(<"$1/new.files")
+  { cat_existing "$service.files" "$1/tried" && unmanaged_options "$new_files" && overriding_files && own_links "$new_files"; } | sort -ru
 )
 
-# Lists the runlevel links if the SysV script in place is a generated one, or if the new files have such links. Otherwise, the
-# links belong to a package's script, and stay.
+# Lists the runlevel links if the SysV script in place is a generated one, or if the new files $1 have such links. Otherwise,
+# the links belong to a package's script, and stay.
 own_links() {
-  if has_own_script || has_runlevel_links "$(<"$work/new.files")"; then runlevel_links; fi
+  if has_own_script || has_runlevel_links "$1"; then runlevel_links; fi
 }
 
 exists() {
   [ -e "/$1" ] || [ -L "/$1" ]
 }
 
-# Replaces the files of the service with those of an archive. Returns 99 if neither the old nor the new set is complete.
-# $1 is new/SERVICE.tar for a deployment, and another archive for a rollback or a removal.
+# place ARCHIVE [WORK]: replaces the files of the service. Returns 99 if neither the old nor the new set is complete.
+# ARCHIVE is new/SERVICE.tar for a deployment, and another one for a rollback or a removal. WORK defaults to SERVICE.change.
 #
+# Bash before 4.3 can't pass arrays by reference, so the functions below share these:
+#
+#   new_paths   the paths in the archive
 #   old_paths   the paths to remove; `leaves` has the same paths as a set
 #   near        the staging directory of each path, such as /etc/.mesosc-zookeeper
 #   made        the files and directories that the swap has created, which `undo_swap` removes
 #   gone        the files that the swap has removed or replaced, which `undo_swap` puts back
 place() {
-  local path list
+  local work=${2:-$service.change} path list
   local -a paths new_paths=() old_paths=() made=() gone=()
   local -A wanted=() leaves=() near=()
-  write_atomically "$work/new.files" contents "$1" && write_atomically "$work/own" own_paths || return
+  write_atomically "$work/new.files" contents "$1" && write_atomically "$work/own" own_paths "$work" || return
   write_atomically "$work/tried" cat_existing "$work/tried" "$work/new.files" || return
   # Services share files, so others may still need some of them.
   for list in "$work/new.files" *.files; do
@@ -77,7 +82,7 @@ place() {
   done
   for path in "${old_paths[@]}" "${new_paths[@]}"; do near[$path]=$(directory_near "$path") || return; done
   rm -rf "${near[@]}"
-  if [ ${#old_paths[@]} = 0 ] && is_in_place "$1"; then return 0; fi
+  if [ ${#old_paths[@]} = 0 ] && [ ${#new_paths[@]} != 0 ] && is_in_place "$1"; then return 0; fi
   if unpack "$1" && swap; then
     rm -rf "${near[@]}"
     return 0
@@ -93,9 +98,9 @@ is_still_named() {
   [[ ${record-} == *[\"/]"/$1\""* ]] && grep -qsxF -e "$1" "$service.files"
 }
 
-# An interrupted swap has to run again.
+# Whether the host has exactly the contents, modes and owners of the archive $1.
 is_in_place() {
-  [ -z "${resumed-}" ] && [ -s "$work/new.files" ] && tar --compare -f "$1" -C / >/dev/null 2>&1
+  tar --compare -f "$1" -C / >/dev/null 2>&1
 }
 
 # Prints a hidden staging directory on the same file system, outside any directory that is being removed.

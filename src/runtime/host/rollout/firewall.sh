@@ -2,8 +2,8 @@
 # The executor writes them (firewall_rules.py). A comment has the same rules as JSON, so that a later run can extend them.
 #
 # Here, $service is the name of the firewall's bundle of files (bundles.sh), such as `bundle@prod-firewall`.
-#: reads planned_bundles records same service
-#: sets owner resumed service work
+#: reads records service
+#: sets service
 
 temporary_rules() {
   echo "/etc/mesosc/${service#bundle@}.rollout.nft"
@@ -13,12 +13,12 @@ list_temporary_rules() {
   [ ! -e "$(temporary_rules)" ] || echo "temporary-rules $service $(sed -n 's/^# rules //p' "$(temporary_rules)")"
 }
 
-# A busy host has many connections, so they are listed only if a firewall is about to change.
-# The loop covers the words of $planned_bundles, which include the names of the cluster file's bundles, and the .owner files of
-# the firewalls on this host. $same has the names of the bundles that don't change, between spaces.
+# list_connections PLANNED SAME. A busy host has many connections, so they are listed only if a firewall is about to change.
+# The loop covers the words of PLANNED, which include the names of the cluster file's bundles, and the .owner files of the firewalls
+# on this host. SAME has the names of the bundles that don't change, between spaces.
 list_connections() {
-  local name
-  for name in $planned_bundles "$records"/bundle@*-firewall.owner; do
+  local planned=$1 same=$2 name
+  for name in $planned "$records"/bundle@*-firewall.owner; do
     [ ! -e "$name" ] || name=${name%.owner}
     if [[ $name != *-firewall || $same == *" ${name##*/} "* ]]; then continue; fi
     established_connections || echo "connected unknown"
@@ -77,9 +77,9 @@ established_connections() {
 # open_ports BUNDLE [OWNER]: reads the temporary rules from standard input. If the bundle's own files have to be delivered too,
 # the executor passes OWNER, the cluster that the bundle belongs to.
 open_ports() {
-  local problem service=$1 owner=${2-} work=$1.change resumed=""
+  local problem service=$1 owner=${2-}
   open_under_lock
-  if ! problem=$(store_temporary_rules 2>&1); then
+  if ! problem=$(store_temporary_rules "$owner" 2>&1); then
     rm -f "new/$service.nft"
     explain "${service#bundle@} was not changed, because its new rules can't be loaded:" "$problem"
     exit 4
@@ -87,10 +87,12 @@ open_ports() {
   if [ -n "$owner" ]; then replace_bundle "$owner"; else reload_rules; fi
 }
 
+# store_temporary_rules OWNER
 store_temporary_rules() {
+  local owner=$1
   write_atomically "new/$service.nft" cat && "$(command -v nft || echo /usr/sbin/nft)" -c -f "new/$service.nft" || return
   # This records the bundle, so that the next run finds the rules through it if the delivery is interrupted.
-  [ -z "$owner" ] || save_bundle || return
+  [ -z "$owner" ] || save_bundle "$owner" || return
   mkdir -p /etc/mesosc && write_atomically "$(temporary_rules)" synced_copy "new/$service.nft" && rm "new/$service.nft" && sync
 }
 

@@ -1,7 +1,7 @@
 # Gathers the facts of a host. Every host runs this on every run, so it starts few processes.
 #: environment holder is_review with_preflight with_storage
-#: reads address certificate key_store login port record records rewritten same service tls tls_endpoint winning
-#: sets certificate key_store planned_bundles same service tls_endpoint
+#: reads address certificate key_store login port record records rewritten service tls tls_endpoint winning
+#: sets certificate key_store service tls_endpoint
 
 # Runs a command with the service variables in the file $1, if that exists.
 with_facts() (
@@ -85,7 +85,7 @@ with_deployed_variables() {
 # configuration. The digests are `SHA256[,SIZE:SHA256]…`, of which the first is that of the new archive. For example, on a host
 # without a rollout, `gather zookeeper SHA256 '' '' DIGEST` prints `new zookeeper`, a line `here …`, and `end`.
 gather() {
-  local same=" " wanted=" " busy="" planned_bundles="" service problem
+  local same=" " wanted=" " busy="" planned_bundles="" service problem file
   # On a new host, there is nothing to compare, and an install command may still bring these programs.
   if compgen -G "$records/*.tar" >/dev/null && ! problem=$(require_tools awk cat cut grep sed sha256sum stat tar timeout tr); then
     echo "problem its files can't be compared: $problem."
@@ -102,7 +102,7 @@ gather() {
       bundle@*) planned_bundles+="$1 $2 $5"$'\n' ;;
       *:off) echo "off $1" ;;
       *:left) if [ -e "$records/$1.program" ] || has_predecessor || [ "$(process)" != stopped ]; then echo "left $1"; fi ;;
-      *) wanted="$wanted$1 " && compare_with_project "$@" ;;
+      *) wanted+="$1 " && compare_with_project "$@" && same+="$1 " ;;
     esac
     shift 5
   done
@@ -111,8 +111,10 @@ gather() {
   if [ -e "$records" ]; then
     cd "$records" || exit
     list_owners
-    list_services
-    list_bundles
+    list_services "$wanted" "$same"
+    for file in bundle@*.owner; do
+      if [ -e "$file" ] && compare_bundle "${file%.owner}" "$planned_bundles"; then same+="${file%.owner} "; fi
+    done
     list_restores
     list_backups
     list_hosts
@@ -120,7 +122,7 @@ gather() {
     list_progress
   fi
   identify_host
-  list_connections
+  list_connections "$planned_bundles" "$same"
   [ "${with_preflight-}" != True ] || cat <&7
   echo end
 }
@@ -131,6 +133,7 @@ preflight() {
   bash -c 'eval "$(cat)"'
 }
 
+# Takes a service's five arguments of `gather`. Succeeds if both its files and its stored variables are up to date.
 compare_with_project() {
   local drift old_scripts=""
   if [ ! -e "$records/$1.tar" ]; then echo "new $1"
@@ -148,10 +151,11 @@ compare_with_project() {
     echo "same $1"
     starts_at_boot || echo "disabled $1"
     if [ -n "$old_scripts" ]; then echo "old-scripts $1"
-    elif [ -e "$records/$1.owner" ] && grep -qsxF "digest=$5" "$records/$1.facts"; then same="$same$1 "
+    elif [ -e "$records/$1.owner" ] && grep -qsxF "digest=$5" "$records/$1.facts"; then return 0
     else echo "outdated $1"
     fi
   fi
+  return 1
 }
 
 list_owners() {
@@ -165,8 +169,9 @@ list_owners() {
   for file in *.ended; do [ ! -e "$file" ] || echo "ended ${file%.ended} $(<"$file")"; done
 }
 
+# list_services WANTED SAME: the names of the cluster file's services, and of those that are up to date, each between spaces.
 list_services() {
-  local service file
+  local wanted=$1 same=$2 service file
   for file in *.program; do
     [ -e "$file" ] || continue
     service=${file%.program}

@@ -18,7 +18,6 @@
 #   script      a copy of the running script, for `resume_predecessor`
 #: environment tries
 #: reads data directories records service
-#: sets advice outcome resumed work
 
 # How long to watch for a new process, if the daemon's parent may start one.
 respawn_seconds=10
@@ -192,11 +191,11 @@ describe_respawn() {
   echo "Disable that loop, watchdog or management agent on this host, and [[again]]."
 }
 
-# Fails, and sets $outcome, if the predecessor is back. It would answer the health check in place of the generated service.
+# Fails, and prints the reason, if the predecessor is back. It would answer the health check in place of the generated service.
 verify_takeover() {
   local again
   again=$(predecessor_pid) || return 0
-  outcome=$(describe_respawn "$again") advice=""
+  describe_respawn "$again"
   return 1
 }
 
@@ -236,7 +235,7 @@ had_predecessor() {
   has_predecessor && { [ -e "$records/$service.predecessor/process" ] || [ -e "$records/$service.predecessor/container" ]; }
 }
 
-# Starts the daemon as it ran before, and waits until it has its port.
+# Starts the daemon as it ran before, and waits until it has its port. After a failure, it prints the reason.
 start_predecessor() {
   local saved=$records/$service.predecessor child="" deadline=$((SECONDS + ${tries:-300}))
   if twin >/dev/null || predecessor_pid >/dev/null; then :
@@ -246,8 +245,8 @@ start_predecessor() {
   else start_process "$saved/process" & child=$!
   fi
   until predecessor_pid >/dev/null; do
-    [ -z "$child" ] || kill -0 "$child" 2>/dev/null || { outcome="It exited. Its output may be in /var/log/$service.log."; return 1; }
-    [ $SECONDS -lt $deadline ] || { outcome="After ${tries:-300} s, it didn't have its port."; return 1; }
+    [ -z "$child" ] || kill -0 "$child" 2>/dev/null || { echo "It exited. Its output may be in /var/log/$service.log."; return 1; }
+    [ $SECONDS -lt $deadline ] || { echo "After ${tries:-300} s, it didn't have its port."; return 1; }
     sleep 0.2
   done
 }
@@ -351,9 +350,9 @@ remove_boot_hook() {
 
 # Starts the predecessor with its files, if a power cut has left it disabled, and its data in place. The next run resumes the change.
 resume_predecessor() {
-  local now outcome="" resumed=yes saved=$records/$service.predecessor work=$service.change
+  local now saved=$records/$service.predecessor work=$service.change
   open_records
-  # former.tar has the previous files of an unfinished change. With $resumed, `place` always puts them back.
+  # former.tar has the previous files of an unfinished change.
   has_predecessor && [ -e "$work/former.tar" ] && [ ! -e "$service.paused" ] && [ "$(process)" = stopped ] || return 0
   [ -e "$saved/changed" ] || [ -e "$saved/container" ] || return 0
   now=$(with_deployed_variables print_directories)
@@ -362,5 +361,5 @@ resume_predecessor() {
     [ "$(data_directories)" = "$now" ] && [ ! -e "$work/emptied" ] && [ "$(with_deployed_variables data_state "$now")" = present ] || return 0
   fi
   place "$work/former.tar" && enable_predecessor || return
-  ! had_predecessor || start_predecessor || { echo "$outcome"; return 1; }
+  ! had_predecessor || start_predecessor
 }

@@ -1,8 +1,8 @@
 # Checks the health of a service, as a client would. The service's variables define the requests, and the meaning of the
 # responses.
 #: environment unchecked
-#: reads address answer client_gets client_sends empty forwarding identity identity_pages leads leads_port port records request
-#: reads service sole sole_page starting works
+#: reads address client_gets client_sends empty forwarding identity identity_pages leads leads_port port records request service
+#: reads sole sole_page starting works
 
 # Prints one of these:
 #   working, leading       it is healthy; it may be the leader
@@ -17,13 +17,13 @@ state() {
   local answer=""
   ! has_health_check || answer=$(query "$request")
   if [ -z "$answer" ]; then state_of_process
-  elif matches "${forwarding-}"; then echo forwarding
-  elif matches 'HTTP/1.[01] 40[13]|SSL alert number|^Credentials withheld'; then echo refused
+  elif matches "$answer" "${forwarding-}"; then echo forwarding
+  elif matches "$answer" 'HTTP/1.[01] 40[13]|SSL alert number|^Credentials withheld'; then echo refused
   # A leader that serves no clients still listens for its followers.
-  elif matches "${starting-}" && listens "${leads_port-}"; then echo leading
-  elif matches "${starting-}" || ! matches "$works"; then echo starting
+  elif matches "$answer" "${starting-}" && listens "${leads_port-}"; then echo leading
+  elif matches "$answer" "${starting-}" || ! matches "$answer" "$works"; then echo starting
   elif ! is_served; then echo unknown
-  elif ! matches "${leads-}"; then echo working
+  elif ! matches "$answer" "${leads-}"; then echo working
   elif is_sole; then echo sole
   else echo leading
   fi
@@ -77,27 +77,23 @@ state_of_stopped() {
   fi
 }
 
+# matches TEXT PATTERN: whether a line matches. An empty pattern matches nothing.
 matches() {
   local line
-  [ -n "$1" ] || return
+  [ -n "$2" ] || return
   while IFS= read -r line; do
-    [[ ! $line =~ $1 ]] || return 0
-  done <<<"$answer"
+    [[ ! $line =~ $2 ]] || return 0
+  done <<<"$1"
   return 1
 }
 
 # Whether it has no data that clients wrote.
 is_empty() {
-  local answer
-  answer=$(query "$request")
-  matches "${empty-}"
+  matches "$(query "$request")" "${empty-}"
 }
 
 is_sole() {
-  local answer
-  [ -n "${sole-}" ] || return
-  answer=$(query "${sole_page:-$request}")
-  matches "$sole"
+  [ -n "${sole-}" ] && matches "$(query "${sole_page:-$request}")" "$sole"
 }
 
 # The ID of a running agent.

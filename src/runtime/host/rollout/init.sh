@@ -83,5 +83,5 @@ restart() {
 
 # Starts whatever ran before the change.
 start_as_before() {
-  if had_predecessor; then start_predecessor; else restart; fi
+  if had_predecessor; then start_predecessor >/dev/null; else restart; fi
 }

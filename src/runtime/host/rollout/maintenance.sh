@@ -11,8 +11,8 @@
 # The commands run in that directory ($records). They exit with 2 for a refusal, 3 for an unhealthy service, and 4 for another
 # failure. `retire` shuts down an agent and its tasks if the executor has requested that.
 #: environment absence new_record progress server_line stopped_by
-#: reads last_state outcome records service
-#: sets down_since service
+#: reads records service
+#: sets service
 
 note_progress() {
   open_under_lock
@@ -156,8 +156,7 @@ start_service() {
 
 # $1 is the ID that an agent has to keep.
 start_and_await() {
-  # `await` reads $down_since, and sets $last_state and $outcome.
-  local since refusal outcome="" last_state down_since=$SECONDS
+  local since refusal verdict down_since=$SECONDS
   since=$(log_position)
   # The init system ignores a start while it waits to restart the service, or takes a SysV script's dead daemon for active.
   case $(process) in
@@ -165,15 +164,18 @@ start_and_await() {
     stopped) ! systemctl is-active --quiet "$service" 2>/dev/null || stop_now ;;
   esac
   # During a boot, the init system may start it at the same time.
-  is_running || refusal=$(start_or_explain) || is_running || outcome="It could not be started.${refusal:+ $refusal}"
-  if [ -n "$outcome" ] || ! await "$1"; then
-    echo "$service is not healthy. $outcome"
-    print_logged "$since"
-    exit 3
-  fi
-  report_process "$last_state"
+  is_running || refusal=$(start_or_explain) || is_running || fail_start "It could not be started.${refusal:+ $refusal}" "$since"
+  verdict=$(await "$1" "$down_since") || fail_start "${verdict#* }" "$since"
+  report_process "$verdict"
   report_identity
   report_host
+}
+
+# fail_start REASON LOG_POSITION
+fail_start() {
+  echo "$service is not healthy. $1"
+  print_logged "$2"
+  exit 3
 }
 
 stop_service() {

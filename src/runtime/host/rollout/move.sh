@@ -6,14 +6,14 @@
 # FROM and TO have one directory setting on each line, such as /srv/zk and /srv/zk-log. `each_data_dir FUNCTION FROM TO` (data.sh)
 # calls the function for each, with the old directory, the new one, and the patterns of the file names:
 # `/srv/zk-log/version-2 /data/zk-log/version-2 'log.*'`.
-#: reads found service work
+#: reads service
 
 # Puts the files of an archive in place, and moves the data: ARCHIVE FROM TO.
 place_and_move() {
-  local result
+  local work=$service.change began result
   if [ "$2" = "$3" ]; then place "$1"; return; fi
   stop_and_wait || return
-  each_data_dir copy_data_dir "$2" "$3" && begin_switch "$@" && place "$1"
+  began=$(start_of_change) && each_data_dir copy_data_dir "$2" "$3" "$began" && begin_switch "$@" && place "$1"
   result=$?
   case $result in
     0) ! end_switch "$3" || each_data_dir remove_copied_data "$2" "$3" ;;
@@ -25,31 +25,29 @@ place_and_move() {
 }
 
 begin_switch() {
-  local part=$work/switch.part
-  rm -rf "$part" "$work/switch" && mkdir "$part" && cp "$1" "$part/files.tar" || return
+  local switch=$service.change/switch part=$service.change/switch.part
+  rm -rf "$part" "$switch" && mkdir "$part" && cp "$1" "$part/files.tar" || return
   printf '%s\n' "$2" >"$part/from" && printf '%s\n' "$3" >"$part/to" || return
   each_data_dir list_data_dir "$2" "$3" >"$part/from.list" && each_data_dir list_data_dir "$3" "$2" >"$part/to.list" || return
-  sync && mv -T "$part" "$work/switch"
+  sync && mv -T "$part" "$switch"
 }
 
 # The files must be on the disk before the old copy is deleted.
 # The start guard's list of the old directories (its marker) is deleted. Renaming `switch` ends the switch in one atomic step.
 end_switch() {
+  local work=$service.change
   sync && write_atomically "$work/directories" printf '%s\n' "$1" && forget_marker && sync && rm -rf "$work/switch.part" &&
     mv -T "$work/switch" "$work/switch.part"
 }
 
 # Lists files with their inodes, so that a file that was recreated under the same name is detected.
 list_data_dir() {
-  local -a found
-  [ ! "$1" -ef "$2" ] || return 0
-  find_data "$1" "$3"
-  [ ${#found[@]} = 0 ] || stat -c '%i %n' "${found[@]}"
+  [ "$1" -ef "$2" ] || with_data_files "$1" "$3" stat -c '%i %n'
 }
 
 # Completes or abandons the move of an interrupted run. Returns 98 if the service must stay stopped until the operator decides.
 settle_switch() {
-  local from to old new switch=$work/switch
+  local from to old new work=$service.change switch=$service.change/switch
   # Version 0.4 recorded only the directories, so any data counts as new.
   if [ -e "$work/from" ] && [ -e "$work/directories" ]; then
     mkdir -p "$switch" && : >"$switch/from.list" && : >"$switch/to.list" && cp "$work/directories" "$switch/to" &&

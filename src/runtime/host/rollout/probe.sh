@@ -11,7 +11,7 @@
 #: environment archives patience proves rejoin retained
 #: reads address data empty identity_pages log_corruption members_leader peer_host peer_tls peers port position probe_seconds
 #: reads records request service sole_page switched_off verified_tls
-#: sets answer service work
+#: sets service
 probe() {
   local service=$1
   [ -z "${archives-}" ] || ! compgen -G "$archives" >/dev/null || report_fact archives
@@ -124,7 +124,7 @@ report_contents() {
   local answer line
   has_health_check && [ -n "${position-}${empty-}" ] || return 0
   answer=$(query "$request")
-  ! matches "${empty-}" || report_fact empty
+  ! matches "$answer" "${empty-}" || report_fact empty
   [ -n "${position-}" ] || return 0
   while IFS= read -r line; do
     if [[ $line =~ $position ]]; then report_fact position "${line##* }"; return; fi
@@ -132,13 +132,12 @@ report_contents() {
 }
 
 report_corruption() {
-  local work=$records/$service.change
   [ -n "${log_corruption-}" ] || return 0
   if has_logged_corruption "$(first_data_dir "$(data_directories)")"; then report_fact corrupt; fi
 }
 
 # $data is empty for a service without data. `data_directories` reads $work/directories if an interrupted change has moved the
-# data, so `report_corruption` sets $work too. A power cut can leave that file empty.
+# data. A power cut can leave that file empty.
 report_data() {
   local now id work=$records/$service.change
   if [ -z "${data-}" ]; then report_fact data unused; return; fi

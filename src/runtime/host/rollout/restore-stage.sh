@@ -1,41 +1,40 @@
 # Unpacks and verifies a backup next to the data directories, while the server still runs.
 #
-# A restore passes through the phases staged, stopped, swapping, swapped, started and finished. `open_restore` (restore.sh) sets:
-#
-#   phase             how far this restore has come here; empty before it is staged
-#   backup, epoch     the SHA-256 of the archive's SHA256SUMS, and the ZooKeeper epoch that the restored data gets
-#   snapshots, logs   the two version-2 directories. $staged is the suffix of their unpacked copies, `.mesosc-restore`.
-#   restoring         the directory SERVICE.restore, relative to $records, which is the current directory
+# BACKUP is the SHA-256 of the archive's SHA256SUMS, and EPOCH the ZooKeeper epoch that the restored data gets. SNAPSHOTS and LOGS
+# are the two version-2 directories, and $staged is the suffix of their unpacked copies, `.mesosc-restore`.
 #
 # Each copy gets the file $restored_mark with the epoch, which shows that it is complete. `end_restore_command` and `advance_to`
 # print `report SERVICE restore BACKUP EPOCH PHASE` and exit with 0. `refuse_restore` exits with 2.
 #: environment log_bytes snapshot_bytes
-#: reads backup epoch load_user logs phase records restored_mark restoring service snapshots staged
+#: reads load_user records restored_mark service staged
 
 # restore_stage BACKUP EPOCH [FILE]: without FILE, the archive is on standard input.
 restore_stage() {
-  local problem
-  open_restore "$1" "$2"
+  local backup=$1 epoch=$2 file=${3:--} phase snapshots logs problem
+  open_restore "$backup" "$epoch"
+  phase=$(member_phase "$backup" "$epoch")
+  { IFS= read -r snapshots; IFS= read -r logs; } < <(list_targets)
   case $phase in
     started | finished) end_restore_command ;;
     # The backup was already unpacked. If that copy is intact, nothing is left to do. If it was lost, it is unpacked again.
-    ?*) ! require_restored_data >/dev/null || end_restore_command ;;
+    ?*) ! require_restored_data "$phase" "$epoch" "$snapshots" "$logs" >/dev/null || end_restore_command ;;
   esac
   # A server whose data is in a later epoch may hold writes from after this restore.
-  refuse_later_epoch
-  problem=$(check_targets 2>&1) || refuse_restore "The backup can't be unpacked on this host:" "$problem"
-  problem=$(unpack_backup "${3:--}" 2>&1) || refuse_staging "$problem"
-  require_loadable
-  problem=$(complete_staged 2>&1) || refuse_staging "$problem"
-  advance_to staged
+  refuse_later_epoch "$epoch"
+  problem=$(check_targets "$snapshots" "$logs" 2>&1) || refuse_restore "The backup can't be unpacked on this host:" "$problem"
+  problem=$(unpack_backup "$file" "$backup" "$snapshots" "$logs" 2>&1) || refuse_staging "$problem" "$snapshots" "$logs"
+  require_loadable "$snapshots" "$logs"
+  problem=$(complete_staged "$epoch" "$snapshots" "$logs" 2>&1) || refuse_staging "$problem" "$snapshots" "$logs"
+  advance_to "$backup" "$epoch" staged
 }
 
-# refuse_staging PROBLEM
+# refuse_staging PROBLEM SNAPSHOTS LOGS
 refuse_staging() {
-  remove_staged
+  remove_staged "$2" "$3"
   refuse_restore "The backup can't be unpacked on this host:" "$1"
 }
 
+# require_loadable SNAPSHOTS LOGS
 # Loads the copy with ZooKeeper's own code, as the user $load_user. `load_verdict` prints `VERDICT ZXID TIME REASON`:
 #
 #   yes       the data loads
@@ -44,7 +43,7 @@ refuse_staging() {
 #   disagrees the data loads, but differs from a leader's. The operator has chosen this side, so the restore continues
 #   unknown   the restore continues, because the software may only be installed later, and there may be no other backup
 require_loadable() {
-  local verdict reason
+  local snapshots=$1 logs=$2 verdict reason
   if id -u -- "${load_user-}" >/dev/null 2>&1 || [[ ${load_user-} =~ ^[0-9]+$ ]]; then chown -R -- "$load_user" "$snapshots$staged" "$logs$staged"; fi
   read -r verdict _ _ reason < <(load_verdict "$snapshots$staged" "$logs$staged" "$(staged_property zxid)")
   # Up to mesosc 0.11, an archive that only disagrees could get the verdict `no`, with this reason.
@@ -53,7 +52,7 @@ require_loadable() {
   fi
   [[ $verdict != yes && $verdict != disagrees ]] || return 0
   [ "$verdict" != unknown ] || { echo "unverified $reason"; return; }
-  remove_staged
+  remove_staged "$snapshots" "$logs"
   [ "$verdict" != limited ] || refuse_restore "ZooKeeper couldn't start with the backup: $reason."
   echo "unloadable $reason"
   remember_unloadable "$reason"
@@ -61,7 +60,7 @@ require_loadable() {
 }
 
 staged_property() {
-  sed -n "s/^$1=//p" "$restoring/archive/backup.properties"
+  sed -n "s/^$1=//p" "$service.restore/archive/backup.properties"
 }
 
 # Updates the catalog (backup/catalog.sh), and lists this server's archives for mesosc_rollout/restore/unloadable.py.
@@ -72,6 +71,7 @@ remember_unloadable() {
   [ ! -e "$script" ] || timeout 20 bash "$script" list 2>/dev/null </dev/null | sed 's/^/catalog /'
 }
 
+# check_targets SNAPSHOTS LOGS
 check_targets() {
   local now target
   now=$(data_state "$(data_directories)")
@@ -79,7 +79,7 @@ check_targets() {
     unmounted*) echo "${now#* } is not mounted."; return 1 ;;
     unknown*) echo "Its mounts can't be checked: ${now#* }"; return 1 ;;
   esac
-  for target in "$snapshots" "$logs"; do
+  for target; do
     if [[ $(mount_holding "$target") == *" $target" ]]; then
       echo "$target is a mount point, so it can't be moved aside. Mount the disk at ${target%/*} instead."
       return 1
@@ -87,22 +87,24 @@ check_targets() {
   done
 }
 
-# $1 is the archive, or `-`.
+# unpack_backup FILE BACKUP SNAPSHOTS LOGS, where FILE is the archive or `-`.
 unpack_backup() {
-  local listed=$records/$restoring/archive
+  local file=$1 backup=$2 snapshots=$3 logs=$4 listed=$records/$service.restore/archive
   # This replaces the staged files of any other restore.
-  rm -rf "$restoring" && mkdir -p "$listed" && flush "$records" && remove_staged || return
+  rm -rf "$service.restore" && mkdir -p "$listed" && flush "$records" && remove_staged "$snapshots" "$logs" || return
   # shellcheck disable=SC2174 # only the data is private, so the mode needn't apply to parent directories
-  mkdir -p -m 750 "$snapshots$staged" "$logs$staged" && check_space || return
+  mkdir -p -m 750 "$snapshots$staged" "$logs$staged" && check_space "$snapshots" "$logs" || return
   # The members lose their directories, so none can be written elsewhere. The checksums decide instead of the exit status, because
   # tar fails if a pattern matches nothing, and a server without clients has no log.
-  tar -x -b 2048 -f "$1" --no-same-owner --transform 's|.*/||' --wildcards -C "$listed" backup.properties SHA256SUMS \
+  tar -x -b 2048 -f "$file" --no-same-owner --transform 's|.*/||' --wildcards -C "$listed" backup.properties SHA256SUMS \
     -C "$snapshots$staged" 'data/version-2/?*' -C "$logs$staged" 'log/version-2/?*' 2>"$listed/errors"
-  verify_staged || { head -n 2 "$listed/errors"; return 1; }
+  verify_staged "$listed" "$backup" "$snapshots" "$logs" || { head -n 2 "$listed/errors"; return 1; }
 }
 
+# complete_staged EPOCH SNAPSHOTS LOGS
 # Moves the copy into the new epoch. The executor derives that epoch from the current time, among other things.
 complete_staged() {
+  local epoch=$1 snapshots=$2 logs=$3
   if ! is_before_epoch "$epoch" "$snapshots$staged" || ! is_before_epoch "$epoch" "$logs$staged"; then
     echo "The backup's own epoch isn't below $epoch. Check the controller's clock."
     return 1
@@ -112,9 +114,9 @@ complete_staged() {
   flush "$snapshots$staged"/* "$logs$staged"/* "$snapshots$staged" "$logs$staged" "${snapshots%/*}" "${logs%/*}"
 }
 
-# After its start, the server writes a snapshot and preallocates a log.
+# check_space SNAPSHOTS LOGS: after its start, the server writes a snapshot and preallocates a log.
 check_space() {
-  local for_snapshots=$((2 * ${snapshot_bytes:-0})) for_logs=$((${log_bytes:-0} + (64 << 20)))
+  local snapshots=$1 logs=$2 for_snapshots=$((2 * ${snapshot_bytes:-0})) for_logs=$((${log_bytes:-0} + (64 << 20)))
   if [ "$(stat -c %d "$snapshots$staged")" = "$(stat -c %d "$logs$staged")" ]; then
     has_space "$snapshots$staged" $((for_snapshots + for_logs))
   else
@@ -130,8 +132,9 @@ has_space() {
   return 1
 }
 
+# verify_staged LISTED BACKUP SNAPSHOTS LOGS, where the directory LISTED has the archive's checksums.
 verify_staged() {
-  local sum member file count=0
+  local listed=$1 backup=$2 snapshots=$3 logs=$4 sum member file count=0
   [ -f "$listed/SHA256SUMS" ] || { echo "The archive is incomplete."; return 1; }
   [ "$(sha256sum <"$listed/SHA256SUMS")" = "$backup  -" ] || { echo "The archive is not the one that was confirmed."; return 1; }
   while read -r sum member; do
@@ -151,14 +154,18 @@ verify_staged() {
   fi
 }
 
+# remove_staged SNAPSHOTS LOGS
 remove_staged() {
-  rm -rf "$snapshots$staged" "$logs$staged"
+  rm -rf "$1$staged" "$2$staged"
 }
 
 # restore_discard BACKUP EPOCH: deletes a copy that is only staged, and prints nothing.
 restore_discard() {
+  local phase snapshots logs
   open_restore "$1" "$2"
+  phase=$(member_phase "$1" "$2")
   [ -n "$phase" ] || exit 0
-  require_phase staged
-  rm -rf "$restoring" && sync && remove_staged
+  require_phase "$phase" staged
+  { IFS= read -r snapshots; IFS= read -r logs; } < <(list_targets)
+  rm -rf "$service.restore" && sync && remove_staged "$snapshots" "$logs"
 }

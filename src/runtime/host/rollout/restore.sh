@@ -22,20 +22,19 @@
 # the service, and `change` refuses it. From the stop until the swap, SERVICE.intact has `running` or `paused`, and shows that no
 # earlier restore was left unfinished here. Only then does the swap save the previous state for an undo.
 #
-# Locals that seem unused, such as $owner, $began and $resumed, are for the functions of change.sh, which these commands reuse.
+# SNAPSHOTS and LOGS are the two version-2 directories that get the restored data.
 #: environment data_id
-#: reads backup directories epoch last_state outcome records restoring rewritten service since stamp user
-#: sets backup began down_since epoch logs owner phase probed restored_mark restoring resumed snapshots staged work
+#: reads directories records rewritten service stamp user
+#: sets probed restored_mark staged
 
 # The suffix of the directories with the unpacked backup.
 staged=.mesosc-restore
 # This file in each of them has the epoch. Without it, the disk was replaced since the backup was unpacked.
 restored_mark=mesosc.restored
 
-# Sets $phase, which is empty unless this host has begun the restore of the backup $1 into the epoch $2.
+# open_restore BACKUP EPOCH: checks the arguments of a command, and takes the file lock.
 open_restore() {
-  local parts
-  backup=$1 epoch=$2 restoring=$service.restore work=$service.change phase=""
+  local backup=$1 epoch=$2
   # The command finishes even if the playbook is killed.
   trap '' HUP PIPE
   has_epochs || refuse_restore "$service can't be restored from a backup."
@@ -44,18 +43,26 @@ open_restore() {
     refuse_restore "A restore needs the checksum of a backup and an epoch up to 2147000000, not '$backup' and '$epoch'."
   fi
   open_records
-  # Lists the two version-2 directories. `each_data_dir` takes a source and a target, which are the same here.
-  mapfile -t parts < <(each_data_dir print_real_data_dir "$directories" "$directories")
-  snapshots=${parts[0]} logs=${parts[1]}
-  read_phase
-  # If this restore has removed the server, and the cluster file now declares it again, its restore starts from the beginning.
-  [ "$phase" != retired ] || phase=""
 }
 
-read_phase() {
+# recorded_phase BACKUP EPOCH: prints nothing unless this host has begun that restore.
+recorded_phase() {
   local last
-  last=$(restore_progress) phase=""
-  [ "${last% *}" != "$backup $epoch" ] || phase=${last##* }
+  last=$(restore_progress)
+  [ "${last% *}" != "$1 $2" ] || echo "${last##* }"
+}
+
+# member_phase BACKUP EPOCH: if that restore has removed the server, and the cluster file now declares it again, its restore starts
+# from the beginning.
+member_phase() {
+  local phase
+  phase=$(recorded_phase "$1" "$2")
+  [ "$phase" = retired ] || echo "$phase"
+}
+
+# Prints SNAPSHOTS and LOGS, one on each line. `each_data_dir` takes a source and a target, which are the same here.
+list_targets() {
+  each_data_dir print_real_data_dir "$directories" "$directories"
 }
 
 # If the data directory is a symbolic link, the link stays, and its target is replaced.
@@ -113,13 +120,17 @@ fail_restore() {
   exit 4
 }
 
+# require_phase PHASE ALLOWED…
 require_phase() {
+  local phase=$1
+  shift
   [[ -n $phase && " $* " == *" $phase "* ]] || refuse_restore "The restore is ${phase:-not staged} on this host, but it must be $1."
 }
 
-# Such a server has joined the restored ensemble by itself, and may hold writes that only one other server has.
+# refuse_later_epoch EPOCH: such a server has joined the restored ensemble by itself, and may hold writes that only one other
+# server has.
 refuse_later_epoch() {
-  local highest
+  local epoch=$1 highest
   highest=$(highest_epoch "$(data_directories)")
   if [ "$highest" = unknown ]; then
     # A damaged epoch file keeps the server from starting, so a server that is down hasn't joined.
@@ -140,29 +151,31 @@ flush() {
   sync -- "$@" 2>/dev/null || sync
 }
 
+# record_phase BACKUP EPOCH PHASE
 record_phase() {
   local problem
-  problem=$(store_durably "$restoring/progress" echo "$backup $epoch $1" 2>&1) || fail_restore "$records can't be written:" "$problem"
-  phase=$1
+  problem=$(store_durably "$service.restore/progress" echo "$1 $2 $3" 2>&1) || fail_restore "$records can't be written:" "$problem"
 }
 
+# advance_to BACKUP EPOCH PHASE
 advance_to() {
-  record_phase "$1"
+  record_phase "$@"
   end_restore_command
 }
 
 end_restore_command() {
-  report_fact restore "$backup $epoch $phase"
+  report_fact restore "$(restore_progress)"
   report_host
   exit 0
 }
 
 restore_stop() {
-  local problem highest state_before=running
-  open_restore "$1" "$2"
-  require_phase staged stopped swapping swapped started finished
+  local backup=$1 epoch=$2 phase problem highest state_before=running
+  open_restore "$backup" "$epoch"
+  phase=$(member_phase "$backup" "$epoch")
+  require_phase "$phase" staged stopped swapping swapped started finished
   [ "$phase" = staged ] || end_restore_command
-  refuse_later_epoch
+  refuse_later_epoch "$epoch"
   [ ! -e "$service.paused" ] || state_before=paused
   is_held_for_restore || problem=$(store_durably "$service.intact" echo "$state_before" 2>&1) ||
     fail_restore "$records can't be written:" "$problem"
@@ -172,9 +185,9 @@ restore_stop() {
   highest=$(highest_epoch "$(data_directories)")
   if [ "$highest" != unknown ] && [ "$highest" -gt "$epoch" ]; then
     rm -f "$service.paused" && enable_predecessor && start_as_before >/dev/null 2>&1
-    refuse_later_epoch
+    refuse_later_epoch "$epoch"
   fi
-  advance_to stopped
+  advance_to "$backup" "$epoch" stopped
 }
 
 hold_for_restore() {
@@ -194,33 +207,36 @@ stop_for_restore() {
 }
 
 restore_swap() {
-  local problem owner=$3 began resumed=""
-  open_restore "$1" "$2"
-  require_phase stopped swapping swapped started finished
+  local backup=$1 epoch=$2 owner=$3 phase snapshots logs problem
+  open_restore "$backup" "$epoch"
+  phase=$(member_phase "$backup" "$epoch")
+  require_phase "$phase" stopped swapping swapped started finished
   [[ $phase == stopped || $phase == swapping ]] || { print_previous_data; end_restore_command; }
-  problem=$(check_targets 2>&1 && require_restored_data 2>&1) || refuse_restore "The backup can't be put in place:" "$problem"
+  { IFS= read -r snapshots; IFS= read -r logs; } < <(list_targets)
+  problem=$(check_targets "$snapshots" "$logs" 2>&1 && require_restored_data "$phase" "$epoch" "$snapshots" "$logs" 2>&1) ||
+    refuse_restore "The backup can't be put in place:" "$problem"
   hold_for_restore
   stop_for_restore
   if [ "$phase" = stopped ]; then
-    refuse_later_epoch
-    problem=$(store_durably "$restoring/aside" list_previous_data 2>&1) || fail_restore "$records can't be written:" "$problem"
+    refuse_later_epoch "$epoch"
+    problem=$(store_durably "$service.restore/aside" list_previous_data 2>&1) || fail_restore "$records can't be written:" "$problem"
     [ ! -e "$service.intact" ] || problem=$(keep_previous planned_paths "$snapshots" "$logs" 2>&1) ||
       fail_restore "$records can't be written:" "$problem"
-    record_phase swapping
+    record_phase "$backup" "$epoch" swapping
   fi
   rm -f "$service.intact" && flush "$records" || exit 4
   # The files come first, because they include the start guard.
-  deploy_planned_files
-  problem=$(swap_data 2>&1) || fail_restore "The data of $service could not be replaced:" "$problem"
-  record_phase swapped
+  deploy_planned_files "$owner"
+  problem=$(swap_data "$epoch" "$snapshots" "$logs" 2>&1) || fail_restore "The data of $service could not be replaced:" "$problem"
+  record_phase "$backup" "$epoch" swapped
   print_previous_data
   end_restore_command
 }
 
-# The restored data must be staged, or else in place.
+# require_restored_data PHASE EPOCH SNAPSHOTS LOGS: the restored data must be staged, or else in place.
 require_restored_data() {
-  local target
-  for target in "$snapshots" "$logs"; do
+  local phase=$1 epoch=$2 target
+  for target in "$3" "$4"; do
     if [[ $phase == staged || $phase == stopped ]] || [ -d "$target$staged" ]; then target=$target$staged; fi
     [ "$(cat_existing "$target/$restored_mark")" = "$epoch" ] && continue
     echo "The unpacked backup is missing from $target."
@@ -230,31 +246,31 @@ require_restored_data() {
 
 # Includes the directories of the deployed files and of an interrupted data move.
 list_previous_data() {
-  local each
+  local each work=$service.change
   date +.before-restore-%Y%m%d-%H%M%S || return
   for each in "$directories" "$(data_directories)" "$(with_deployed_variables print_directories)" "$(cat_existing "$work/switch/from")" "$(cat_existing "$work/switch/to")"; do
     [ -z "$each" ] || each_data_dir print_real_data_dir "$each" "$each"
   done | sort -u
 }
 
+# deploy_planned_files OWNER
 # Like `change`, but there is no rollback: the previous files may belong to a version or a membership that the data doesn't fit.
 deploy_planned_files() {
-  local problem path
-  [ ! -e "$work/former.tar" ] || resumed=yes
+  local owner=$1 work=$service.change problem path began
   # `begin` records the start time and this state instead of running a health check. `keep_replaced` needs that time.
-  problem=$(probed=paused begin 2>&1 && save 2>&1 && place "new/$service.tar" 2>&1) ||
+  problem=$(probed=paused begin 2>&1 && save "$owner" 2>&1 && place "new/$service.tar" 2>&1) ||
     fail_restore "The new files of $service could not be put in place:" "$problem"
   # With dynamic reconfiguration, a server would resume an unfinished membership change from this file.
-  for path in ${rewritten-}; do [ ! -e "$path.dynamic.next" ] || mv -f "$path.dynamic.next" "$restoring/" || exit 4; done
-  read -r began <"$work/began"
+  for path in ${rewritten-}; do [ ! -e "$path.dynamic.next" ] || mv -f "$path.dynamic.next" "$service.restore/" || exit 4; done
   register_or_warn
-  keep_replaced || exit 4
+  began=$(start_of_change) && keep_replaced "$began" || exit 4
   problem=$(commit_records 2>&1 && rm "$work/former.tar" 2>&1 && rm -rf "$work" 2>&1) || fail_restore "$records can't be written:" "$problem"
 }
 
+# swap_data EPOCH SNAPSHOTS LOGS
 # All previous data leaves before any restored data arrives, so the directories never hold a mixture of both.
 swap_data() {
-  local suffix path
+  local epoch=$1 snapshots=$2 logs=$3 suffix path
   # The restored data gets the ID that all members share, and its last log (the fence) gets the current list of servers.
   [ -z "${data_id-}" ] || [ ! -d "$snapshots$staged" ] || echo "$data_id" >"$snapshots$staged/$stamp" || return
   [ ! -d "$logs$staged" ] || renew_fence "$epoch" "$logs$staged" || return
@@ -267,7 +283,7 @@ swap_data() {
       if [ ! -e "$path" ] || { [ ! -d "$path$staged" ] && [[ $path == "$snapshots" || $path == "$logs" ]]; }; then continue; fi
       mv -T --backup=numbered "$path" "$path$suffix" || return
     done
-  } <"$restoring/aside"
+  } <"$service.restore/aside"
   sync
   for path in "$snapshots" "$logs"; do [ ! -d "$path$staged" ] || mv -T "$path$staged" "$path" || return; done
   # Deletes the start guard's list of data directories. The guard writes a new one with the planned directories.
@@ -281,31 +297,42 @@ print_previous_data() {
     while IFS= read -r path; do
       [ ! -e "$path$suffix" ] || echo "aside $path$suffix"
     done
-  } <"$restoring/aside"
+  } <"$service.restore/aside"
 }
 
 restore_start() {
-  local problem since outcome="" last_state down_since=$SECONDS
-  open_restore "$1" "$2"
-  require_phase swapped started withdrawn finished
+  local backup=$1 epoch=$2 phase snapshots logs problem since verdict down_since=$SECONDS
+  open_restore "$backup" "$epoch"
+  phase=$(member_phase "$backup" "$epoch")
+  require_phase "$phase" swapped started withdrawn finished
   if [[ $phase == swapped || $phase == withdrawn ]]; then
-    problem=$(check_targets 2>&1 && require_restored_data 2>&1) || refuse_restore "$service can't be started:" "$problem"
-    record_phase started
+    { IFS= read -r snapshots; IFS= read -r logs; } < <(list_targets)
+    problem=$(check_targets "$snapshots" "$logs" 2>&1 && require_restored_data "$phase" "$epoch" "$snapshots" "$logs" 2>&1) ||
+      refuse_restore "$service can't be started:" "$problem"
+    record_phase "$backup" "$epoch" started
   fi
   if is_held_for_restore; then rm "$service.paused" && sync || exit 4; fi
   allow_start || exit 4
   since=$(log_position)
-  # The argument of `await` is the ID that an agent has to keep, and a server has none.
-  if ! { is_running || restart_cleanly; } || ! await ""; then
-    {
-      echo "$service is not healthy with the restored data. $outcome"
-      print_logged "$since"
-      print_cause "$since"
-    } | tee "$restoring/failure"
-    exit 3
+  if ! is_running; then
+    reload_and_stop
+    since=$(log_position)
+    verdict=$(start_cleanly) || fail_restored_start "${verdict#* }" "$since"
   fi
-  report_process "$last_state"
+  # The first argument is the ID that an agent has to keep, and a server has none.
+  verdict=$(await "" "$down_since") || fail_restored_start "${verdict#* }" "$since"
+  report_process "$verdict"
   end_restore_command
+}
+
+# fail_restored_start REASON LOG_POSITION
+fail_restored_start() {
+  {
+    echo "$service is not healthy with the restored data. $1"
+    print_logged "$2"
+    print_cause "$2"
+  } | tee "$service.restore/failure"
+  exit 3
 }
 
 # mesosc_rollout/restore/restore_summary.py bases its advice on the cause.
@@ -318,16 +345,17 @@ print_cause() {
 }
 
 restore_finish() {
-  local outcome=""
-  open_restore "$1" "$2"
-  require_phase started finished
+  local backup=$1 epoch=$2 phase verdict
+  open_restore "$backup" "$epoch"
+  phase=$(member_phase "$backup" "$epoch")
+  require_phase "$phase" started finished
   # A run that resumes the restore may skip `restore_swap`, so this command reports the location of the previous data too.
   print_previous_data
   [ "$phase" = started ] || end_restore_command
-  runs_planned_version || { echo "$service has the restored data. $outcome"; exit 3; }
+  verdict=$(runs_planned_version) || { echo "$service has the restored data. ${verdict#* }"; exit 3; }
   # If the server was imported, this prints what was done to the service that ran it before.
   describe_handover
-  record_phase finished
-  rm -rf "$restoring/previous" "$restoring/failure"
+  record_phase "$backup" "$epoch" finished
+  rm -rf "$service.restore/previous" "$service.restore/failure"
   end_restore_command
 }

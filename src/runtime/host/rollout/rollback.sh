@@ -12,27 +12,25 @@
 #   2   `revert` has nothing to go back to   4   the files couldn't be changed
 #
 # $fresh is True if the service joins as a new member, so that its earlier data was moved aside. $data is empty for a service without
-# data, and $resumed is set if an earlier run began this change. The predecessor is an imported daemon (handover.sh).
+# data. The predecessor is an imported daemon (handover.sh).
 #: environment fresh
-#: reads advice data directories fresh last_state outcome records resumed service since user work
-#: sets began deadline down_since identifies resumed service silent_deadline work
+#: reads data directories fresh records service user
+#: sets identifies service
 
-advice=""
-
-# fail_and_roll_back STATE_BEFORE AGENT_ID FORMER_DIRECTORIES OTHERS: the service isn't healthy with its new files. `await` has left
-# its $last_state, the reason in $outcome, and perhaps $advice. $since is the position of its log at the restart.
+# fail_and_roll_back STATE_BEFORE AGENT_ID FORMER_DIRECTORIES OTHERS LOG_POSITION VERDICT: the service isn't healthy with its new
+# files. LOG_POSITION is from its restart, and VERDICT has its last state and the reason (await.sh).
 fail_and_roll_back() {
-  local state_before=$1 rollback_result verdict="is not healthy" is_unknown=false
+  local state_before=$1 since=$5 last_state=${6%% *} reason=${6#* } respawn rollback_result summary="is not healthy" is_unknown=false
   # A predecessor that has come back is the better explanation.
-  verify_takeover
-  if may_serve "${last_state-}"; then verdict="can't be checked" is_unknown=true; fi
-  echo "$service $verdict with its new files. $outcome"
+  respawn=$(verify_takeover) || reason=$respawn
+  if may_serve "$last_state"; then summary="can't be checked" is_unknown=true; fi
+  echo "$service $summary with its new files. $reason"
   print_logged "$since"
   if $is_unknown && rollback_would_lose_member "$state_before"; then
     echo "It keeps running, because clients or other members may already depend on it."
     exit 5
   fi
-  roll_back "$@"
+  roll_back "${@:1:4}"
   rollback_result=$?
   # The service was healthy before the change, but now can't be checked even with its previous files.
   if $is_unknown && [ $rollback_result = 5 ] && is_healthy "$state_before"; then
@@ -41,7 +39,7 @@ fail_and_roll_back() {
   fi
   # If the previous files work, the data is intact, and only the new version or settings can't read it.
   if { [ $rollback_result != 0 ] || ! is_healthy "$state_before"; } && log_since "$since" | shows_corruption; then report_fact corrupt
-  elif [ -n "$advice" ]; then echo "$advice"
+  elif [[ $last_state == outdated && -z $respawn ]]; then echo "Install it, or give a command for that with [[variable install]]. Then [[again]]."
   fi
   if [ $rollback_result = 0 ]; then exit 1; else exit 3; fi
 }
@@ -62,7 +60,7 @@ may_serve() {
 
 # Undoes a change that has succeeded on this host, because the step has failed elsewhere.
 revert() {
-  local problem kind work=$service.change began state_before agent_id resumed="" outcome="" last_state down_since=$SECONDS
+  local problem kind work=$service.change state_before agent_id
   trap '' HUP PIPE
   open_records
   # From here on, this looks like an interrupted change to the next run.
@@ -70,7 +68,7 @@ revert() {
   for kind in tar files facts; do
     if [ -e "$work/records/$kind" ]; then write_atomically "$service.$kind" cat "$work/records/$kind"; else rm -f "$service.$kind"; fi || exit 4
   done
-  { read -r began; read -r state_before; read -r agent_id; } <"$work/began"
+  { read -r _; read -r state_before; read -r agent_id; } <"$work/began"
   roll_back "$state_before" "$(identity_to_keep "$agent_id")" "$(with_deployed_variables print_directories)" "" || exit 3
   report current_state
 }
@@ -79,14 +77,12 @@ revert() {
 # isn't as healthy with them as before, and 5 if that is unknown.
 roll_back() {
   local state_before=$1 agent_id=$2 former_directories=$3 others=$4 problem other result=0
-  # The deadlines of `await` leave time for a rollback, so they are turned off for the rollback itself.
-  local deadline=0 silent_deadline=0
   stop_now
   [ "$state_before" != paused ] || : >"$service.paused"
   if ! problem=$(restore_files "$former_directories" 2>&1); then
     # A service that was running is started with whichever files are in place.
     was_stopped "$state_before" || restart
-    explain "The rollback has failed. The previous files are in $records/$work/former.tar" "$problem"
+    explain "The rollback has failed. The previous files are in $records/$service.change/former.tar" "$problem"
     return 2
   fi
   # The previous user gets the data back, because the guards of earlier versions take nothing over. For a predecessor,
@@ -111,16 +107,17 @@ roll_back() {
 
 # Also moves the data back to the directories $1. A new member instead gets back the data that was set aside.
 restore_files() {
+  local work=$service.change
   if [ "${fresh-}" != True ]; then place_and_move "$work/former.tar" "$directories" "$1"; return; fi
   place "$work/former.tar" && undo_start_empty
 }
 
 # await_previous STATE_BEFORE AGENT_ID
 await_previous() {
-  local state_before=$1 agent_id=$2 since outcome result=1 verdict="is not healthy with its previous files either"
+  local state_before=$1 agent_id=$2 since verdict result=1 summary="is not healthy with its previous files either"
   since=$(log_position)
   # An agent that had an ID must get it back. One that had none isn't required to get one with its previous files.
-  if outcome=$(identifies='' with_deployed_variables start_previous "$agent_id"); then
+  if verdict=$(identifies='' with_deployed_variables start_previous "$agent_id"); then
     echo "Rolled back; the service is healthy."
     return
   fi
@@ -128,24 +125,29 @@ await_previous() {
     echo "Rolled back; the service runs, but rejects the health check's credentials, so its health is still unknown."
     return
   fi
-  if with_deployed_variables may_serve "$(with_deployed_variables state)"; then verdict="can't be checked with its previous files" result=5; fi
-  echo "Rolled back, but the service $verdict. $outcome"
+  if with_deployed_variables may_serve "$(with_deployed_variables state)"; then summary="can't be checked with its previous files" result=5; fi
+  echo "Rolled back, but the service $summary. ${verdict#* }"
   explain_if_any "Its first errors since the rollback:" "$(first_errors "$since")"
   return $result
 }
 
-# start_previous AGENT_ID
+# start_previous AGENT_ID: prints a verdict (await.sh). The deadlines leave time for a rollback, so they don't apply to it.
 start_previous() {
-  if had_predecessor; then start_predecessor; else restart_cleanly; fi && await "$1" && return
-  echo "$outcome"
-  return 1
+  local reason
+  if had_predecessor; then
+    reason=$(start_predecessor) || { echo "stopped $reason"; return 1; }
+  else
+    reload_and_stop
+    start_cleanly || return
+  fi
+  await "$1"
 }
 
-# abort_change PROBLEM STATUS STATE_BEFORE [RETIRED]: the new files aren't in place. STATUS is 99 if the previous ones aren't complete
-# either, and 98 if the service must stay stopped. STATE_BEFORE is empty if the change hasn't even recorded it. With RETIRED, the agent
-# was shut down together with its tasks.
+# abort_change PROBLEM STATUS STATE_BEFORE RESUMED [RETIRED]: the new files aren't in place. STATUS is 99 if the previous ones aren't
+# complete either, and 98 if the service must stay stopped. STATE_BEFORE is empty if the change hasn't even recorded it. RESUMED is
+# empty unless an earlier run began the change. With RETIRED, the agent was shut down together with its tasks.
 abort_change() {
-  local problem=$1 status=$2 state_before=$3 retired=${4-} now=""
+  local problem=$1 status=$2 state_before=$3 resumed=$4 retired=${5-} now=""
   explain "The new files of $service could not be put in place:" "$problem"
   [ "$status" != 98 ] || exit 4
   # The predecessor isn't enabled after an interrupted change, because its files and data may not be in place. A paused service
@@ -161,7 +163,7 @@ abort_change() {
       ;;
   esac
   if [ "$status" = 99 ]; then
-    echo "Some of its previous files could not be put back. They are in $records/$work/former.tar"
+    echo "Some of its previous files could not be put back. They are in $records/$service.change/former.tar"
     echo "Fix the problem on this host, and [[again]]."
     exit 3
   fi
@@ -174,6 +176,7 @@ abort_change() {
 
 # Discards the backup after the host has been restored.
 forget_attempt() {
+  local work=$service.change
   rm -f "$work/former.tar" && rm -rf "$work" "new/$service.tar"
   # The predecessor of a paused service stays disabled, so the backups of its files are still needed.
   [ -e "$service.paused" ] || forget_predecessor

@@ -145,7 +145,7 @@ echo 'ERROR in the file' >/var/log/a.log; bash /programs/a.sh first_errors $'0\\
 
   test("moves the data aside again when it repeats an interrupted resync", async () => {
     const steps = `pack a port; mkdir -p /etc/d/data; cd /etc/d
-for file in first second; do touch data/$file; began=DATE bash /programs/a.sh empty_data_dir "" /etc/d/data; done; echo data/ */*`;
+for file in first second; do touch data/$file; bash /programs/a.sh empty_data_dir "" /etc/d/data "" DATE; done; echo data/ */*`;
     expect((await printedBy(steps)).split(" ").toSorted()).toEqual([
       "data.DATE-unused/second",
       "data.DATE/first",
