@@ -75,17 +75,17 @@ has_version() {
 }
 
 # Looks for a line such as `Zookeeper version: 3.8.0` in the responses. A response without a version passes. No response at all
-# fails, unless a running process is enough. After a failure, it prints a verdict with the state `unversioned` or `outdated`.
+# fails, unless a running process is enough. After a failure, it prints the reason, and returns 2 if the version differs.
 runs_planned_version() {
   local answer page release
   release=$(print_version)
   for page in ${release_pages-}; do
     answer=$(query "$page")
-    if [ -z "$answer" ] && has_health_check && [ "${expects-}" != runs ]; then echo "unversioned It doesn't report its version."; return 1; fi
+    if [ -z "$answer" ] && has_health_check && [ "${expects-}" != runs ]; then echo "It doesn't report its version."; return 1; fi
     matches "$answer" "$release_field\"?: *\"?[0-9]" || continue
     ! matches "$answer" "$release_field\"?: *\"?${release//./\\.}([^0-9.]|$)" || return 0
-    echo "outdated It still runs the previous version, because $release isn't installed on this host."
-    return 1
+    echo "It still runs the previous version, because $release isn't installed on this host."
+    return 2
   done
 }
 

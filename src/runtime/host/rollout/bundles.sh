@@ -5,7 +5,7 @@
 # which may be empty: $activate, $deactivate and $verify. An example is `systemctl restart zookeeper-backup.timer`.
 #
 # While a bundle changes, the directory bundle@NAME.change has the new variables in `facts`, and former.tar with the previous
-# files. If it exists at the start, an earlier change was interrupted.
+# files. If the directory exists at the start, an earlier change was interrupted.
 #: reads activate deactivate digest records service verify
 #: sets service
 

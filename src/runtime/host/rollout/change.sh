@@ -80,7 +80,7 @@ change() {
   if verdict=$(start_new_files "$([ "${fresh-}" = True ] || echo "$agent_id")" "$down_since"); then
     finish "$state_before" "$former_directories" "$since" "$verdict"
   else
-    fail_and_roll_back "$state_before" "$agent_id" "$former_directories" "$stopped_others" "$since" "$verdict"
+    fail_and_roll_back $? "$state_before" "$agent_id" "$former_directories" "$stopped_others" "$since" "$verdict"
   fi
 }
 
@@ -116,7 +116,9 @@ describe_beginning() {
 # Prints the start time of the change, such as 20270108-133500. It names everything that the change moves aside.
 start_of_change() {
   local began
-  read -r began <"$service.change/began" && echo "$began"
+  read -r began <"$service.change/began"
+  # A power cut can leave the file empty.
+  echo "${began:-undated}"
 }
 
 # Prints the ID that an agent has to keep, if it had the identity $1. An agent that was retired doesn't get its ID back.
@@ -260,14 +262,15 @@ is_port_freed_within() {
 
 start_empty() {
   local began work=$service.change
-  began=$(start_of_change) && forget_identity && each_data_dir empty_data_dir "$directories" "$directories" "$began" || return
+  began=$(start_of_change)
+  forget_identity && each_data_dir empty_data_dir "$directories" "$directories" "$began" || return
   { [ ! -e "$service.data" ] || mv -f "$service.data" "$work/marker"; } &&
     write_atomically "$work/directories" print_directories && : >"$work/emptied"
 }
 
 undo_start_empty() {
   local began work=$service.change
-  began=$(start_of_change) || return
+  began=$(start_of_change)
   [ ! -e "$work/emptied" ] || { each_data_dir discard_data_dir "$directories" "$directories" "$began" && rm "$work/emptied"; } || return
   each_data_dir undo_empty_data_dir "$directories" "$directories" "$began" && recall_identity && rm -f "$work/directories" || return
   # Without a saved marker, any marker is from the failed start. It stays after a resync, so that the guard refuses empty data.
@@ -308,15 +311,17 @@ is_new_host() {
   [ "$state_before" = new ] && [ -z "${imported-}" ]
 }
 
-# start_new_files AGENT_ID DOWN_SINCE: starts the stopped service, and prints a verdict (await.sh).
+# start_new_files AGENT_ID DOWN_SINCE: starts the stopped service, and prints a verdict (await.sh). Returns 2 if the service runs
+# its previous version, and 1 for any other failure.
 start_new_files() {
-  local verdict reason
+  local verdict reason status
   start_cleanly || return
   verdict=$(await "$1" "$2") || { echo "$verdict"; return 1; }
-  has_version || return
   # If the predecessor is back, it has answered the health check in place of the new service.
-  reason=$(verify_takeover) || { echo "$verdict $reason"; return 1; }
-  echo "$verdict"
+  reason=$(has_version && verify_takeover)
+  status=$?
+  echo "$verdict${reason:+ $reason}"
+  return $status
 }
 
 # Starts the stopped service, or prints a verdict. If its port is still taken, another process would answer the health check.
@@ -343,7 +348,8 @@ finish() {
   if is_healthy "$state_before" && [ "${fresh-}" != True ] && ! cmp -s "$service.tar" "new/$service.tar"; then revertible=yes; fi
   register_or_warn
   echo "$since" >"$work/since"
-  if began=$(start_of_change) && write_data_id && keep_replaced "$began" && keep_records && commit_records && mv -T "$work" "$service.undo"; then
+  began=$(start_of_change)
+  if write_data_id && keep_replaced "$began" && keep_records && commit_records && mv -T "$work" "$service.undo"; then
     each_data_dir print_moved_aside "$former_directories" "$directories" "$began" | sort -u
     describe_handover
     [ -z "$revertible" ] || report_fact revertible

@@ -125,6 +125,7 @@ chown_data() {
   [ -z "${user-}" ] || each_data_dir chown_data_dir "$directories" "$directories"
 }
 
+# Takes the arguments of `copy_data_dir`.
 print_moved_aside() {
   local to=$2 began=$4 path
   for path in "$to.$began"*; do

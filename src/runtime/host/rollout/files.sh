@@ -98,7 +98,7 @@ is_still_named() {
   [[ ${record-} == *[\"/]"/$1\""* ]] && grep -qsxF -e "$1" "$service.files"
 }
 
-# Whether the host has exactly the contents, modes and owners of the archive $1.
+# Whether each file of the archive $1 is on the host, with the same content, mode, owner and modification time.
 is_in_place() {
   tar --compare -f "$1" -C / >/dev/null 2>&1
 }

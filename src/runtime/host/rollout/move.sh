@@ -10,10 +10,10 @@
 
 # Puts the files of an archive in place, and moves the data: ARCHIVE FROM TO.
 place_and_move() {
-  local work=$service.change began result
+  local work=$service.change result
   if [ "$2" = "$3" ]; then place "$1"; return; fi
   stop_and_wait || return
-  began=$(start_of_change) && each_data_dir copy_data_dir "$2" "$3" "$began" && begin_switch "$@" && place "$1"
+  each_data_dir copy_data_dir "$2" "$3" "$(start_of_change)" && begin_switch "$@" && place "$1"
   result=$?
   case $result in
     0) ! end_switch "$3" || each_data_dir remove_copied_data "$2" "$3" ;;

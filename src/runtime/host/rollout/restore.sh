@@ -256,14 +256,14 @@ list_previous_data() {
 # deploy_planned_files OWNER
 # Like `change`, but there is no rollback: the previous files may belong to a version or a membership that the data doesn't fit.
 deploy_planned_files() {
-  local owner=$1 work=$service.change problem path began
+  local owner=$1 work=$service.change problem path
   # `begin` records the start time and this state instead of running a health check. `keep_replaced` needs that time.
   problem=$(probed=paused begin 2>&1 && save "$owner" 2>&1 && place "new/$service.tar" 2>&1) ||
     fail_restore "The new files of $service could not be put in place:" "$problem"
   # With dynamic reconfiguration, a server would resume an unfinished membership change from this file.
   for path in ${rewritten-}; do [ ! -e "$path.dynamic.next" ] || mv -f "$path.dynamic.next" "$service.restore/" || exit 4; done
   register_or_warn
-  began=$(start_of_change) && keep_replaced "$began" || exit 4
+  keep_replaced "$(start_of_change)" || exit 4
   problem=$(commit_records 2>&1 && rm "$work/former.tar" 2>&1 && rm -rf "$work" 2>&1) || fail_restore "$records can't be written:" "$problem"
 }
 
@@ -345,14 +345,14 @@ print_cause() {
 }
 
 restore_finish() {
-  local backup=$1 epoch=$2 phase verdict
+  local backup=$1 epoch=$2 phase reason
   open_restore "$backup" "$epoch"
   phase=$(member_phase "$backup" "$epoch")
   require_phase "$phase" started finished
   # A run that resumes the restore may skip `restore_swap`, so this command reports the location of the previous data too.
   print_previous_data
   [ "$phase" = started ] || end_restore_command
-  verdict=$(runs_planned_version) || { echo "$service has the restored data. ${verdict#* }"; exit 3; }
+  reason=$(runs_planned_version) || { echo "$service has the restored data. $reason"; exit 3; }
   # If the server was imported, this prints what was done to the service that ran it before.
   describe_handover
   record_phase "$backup" "$epoch" finished

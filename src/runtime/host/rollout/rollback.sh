@@ -17,10 +17,11 @@
 #: reads data directories fresh records service user
 #: sets identifies service
 
-# fail_and_roll_back STATE_BEFORE AGENT_ID FORMER_DIRECTORIES OTHERS LOG_POSITION VERDICT: the service isn't healthy with its new
-# files. LOG_POSITION is from its restart, and VERDICT has its last state and the reason (await.sh).
+# fail_and_roll_back STATUS STATE_BEFORE AGENT_ID FORMER_DIRECTORIES OTHERS LOG_POSITION VERDICT: the service isn't healthy with its
+# new files. STATUS and VERDICT are the results of `start_new_files`, and LOG_POSITION is from the restart.
 fail_and_roll_back() {
-  local state_before=$1 since=$5 last_state=${6%% *} reason=${6#* } respawn rollback_result summary="is not healthy" is_unknown=false
+  local status=$1 state_before=$2 since=$6 last_state=${7%% *} reason=${7#* }
+  local respawn rollback_result summary="is not healthy" is_unknown=false
   # A predecessor that has come back is the better explanation.
   respawn=$(verify_takeover) || reason=$respawn
   if may_serve "$last_state"; then summary="can't be checked" is_unknown=true; fi
@@ -30,7 +31,7 @@ fail_and_roll_back() {
     echo "It keeps running, because clients or other members may already depend on it."
     exit 5
   fi
-  roll_back "${@:1:4}"
+  roll_back "${@:2:4}"
   rollback_result=$?
   # The service was healthy before the change, but now can't be checked even with its previous files.
   if $is_unknown && [ $rollback_result = 5 ] && is_healthy "$state_before"; then
@@ -39,7 +40,7 @@ fail_and_roll_back() {
   fi
   # If the previous files work, the data is intact, and only the new version or settings can't read it.
   if { [ $rollback_result != 0 ] || ! is_healthy "$state_before"; } && log_since "$since" | shows_corruption; then report_fact corrupt
-  elif [[ $last_state == outdated && -z $respawn ]]; then echo "Install it, or give a command for that with [[variable install]]. Then [[again]]."
+  elif [[ $status == 2 && -z $respawn ]]; then echo "Install it, or give a command for that with [[variable install]]. Then [[again]]."
   fi
   if [ $rollback_result = 0 ]; then exit 1; else exit 3; fi
 }

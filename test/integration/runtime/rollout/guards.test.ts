@@ -143,6 +143,22 @@ echo 'ERROR in the file' >/var/log/a.log; bash /programs/a.sh first_errors $'0\\
     expect(await printedBy(steps)).toBe("running 7\nrestarting\nstopped\nERROR in the file");
   });
 
+  test("finishes an interrupted change whose start time was lost in a power cut", async () => {
+    const steps = `roll a quorum; cd /var/lib/mesosc; mkdir a.change; cp a.tar a.change/former.tar; : >a.change/began
+roll a port; echo $?; gather a`;
+    expect(await printedBy(steps)).toBe("0\nsame a");
+  });
+
+  test("keeps a new member running if it reports the wrong version, but may already be serving", async () => {
+    const script = joinedScripts
+      .replace("\nstate() {", "$& echo refused; return;")
+      .replace("\nis_port_taken() {", "$& [ -e /running-a ]; return;")
+      .replace("\nquery() {", "$& echo version: 1.0.0; return;");
+    const steps = `data='log *' directories=/srv/a; export expects=runs; roll a quorum; service a stop
+release=1.1.0 fresh=True roll a port; echo $?; now; service a status && echo running`;
+    expect(await printedBy(steps, "", script)).toBe("5\n./port\nrunning");
+  });
+
   test("moves the data aside again when it repeats an interrupted resync", async () => {
     const steps = `pack a port; mkdir -p /etc/d/data; cd /etc/d
 for file in first second; do touch data/$file; bash /programs/a.sh empty_data_dir "" /etc/d/data "" DATE; done; echo data/ */*`;
