@@ -105,7 +105,9 @@ describeContract("Marathon", (contract) => {
     );
     for (const instance of instances) await untilPong(testbed, instance);
     await zooKeeper.stop();
-    for (const instance of instances) expect(await exitOf(testbed, instance)).toBe(101);
+    const codes = await Promise.all(instances.map((instance) => exitOf(testbed, instance)));
+    // The leader also loses its leadership, and exits with 103 if it handles that event first (CuratorElectionStream.scala).
+    expect(codes.toSorted()).toEqual([101, expect.toBeOneOf([101, 103])]);
   });
 
   contract(
