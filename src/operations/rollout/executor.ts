@@ -28,7 +28,7 @@ export function findProgram(name: string, { environment, folder }: CliContext): 
 
 const oldestMinor = 9;
 /** On RHEL 8 and SLES 15, `python3` stays at 3.6 when a later version is installed. */
-const pythonNames = ["python3", ...[14, 13, 12, 11, 10, 9].map((minor) => `python3.${minor}`)];
+const pythonNames = ["python3", ...[15, 14, 13, 12, 11, 10, 9].map((minor) => `python3.${minor}`)];
 
 /** Returns the path of Python, or the error about a missing program. */
 export function findPrerequisites(cli: CliContext): string | UsageError {
