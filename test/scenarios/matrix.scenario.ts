@@ -73,7 +73,7 @@ async function completeLifeCycle(run: Run): Promise<void> {
   const workload = startWorkload(lab, servers);
   await workload.writes(15);
   run.edit("every = 1h", "every = 2h");
-  run.edit("purgeInterval = 24h", "purgeInterval = 12h");
+  run.edit("metrics = true", "$&  autopurge.purgeInterval = 12h");
   assertSucceeded(await operator.mesosc("apply"));
   expect(await inspect(run, "status --ssh")).toMatch(/certificate expiry [\d-]+,?\s+in sync/);
   expect(await workload.finish(servers)).toMatchObject({ lost: 0 });
