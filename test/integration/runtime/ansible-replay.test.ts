@@ -1,5 +1,5 @@
 // The playbook sends the same commands and has the same outcome as the simulation, if the hosts give both the same replies.
-import { readFileSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { mesosc } from "../../helpers/cli.ts";
@@ -34,6 +34,37 @@ function wordsFor({ limit, tags, check, forks }: Recording["flags"]): readonly s
 
 const withoutDuration = (summary: string): string => summary.replace(/ \d+ s\./, "");
 
+/** Simulates a scenario, and repeats its first run with Ansible and these further arguments. */
+async function replay(scenario: string, ...words: readonly string[]) {
+  const change = typicalRollouts.find(({ name }) => scenario.startsWith(`${name} / `));
+  const simulated = await simulate<Recording>({
+    do: "record",
+    folder: temporaryFolder(),
+    changes: [change],
+    scenario,
+  });
+  const folder = temporaryFolder({ "cluster.mesos": change?.after ?? "", "out.deployed": simulated.state });
+  await mesosc(["compile", "cluster.mesos", "--format", "ansible"], { folder });
+  writeFileSync(join(folder, "replies.json"), JSON.stringify(simulated.replies));
+
+  const plugins = join(import.meta.dirname, "plugins");
+  const { status, stdout, stderr } = await runAsync("env", [
+    `--chdir=${folder}/out`,
+    `REPLAY=${folder}`,
+    `ANSIBLE_CONNECTION_PLUGINS=${plugins}/connection`,
+    `ANSIBLE_CALLBACK_PLUGINS=${plugins}/callback`,
+    "ANSIBLE_STDOUT_CALLBACK=summary",
+    "ansible-playbook",
+    "--connection=replay",
+    "--inventory=inventory.yml",
+    "--extra-vars=mesosc_allow_downtime=true",
+    ...wordsFor(simulated.flags),
+    ...words,
+    "rollout.yml",
+  ]);
+  return { simulated, folder, status, stdout, stderr };
+}
+
 describe.skipIf(lacks("python3", "ansible"))("the real Ansible agrees", () => {
   test.each([
     "servers: 2 stay, 1 join, 1 leave / plan / leader 0 / repeat",
@@ -43,32 +74,7 @@ describe.skipIf(lacks("python3", "ansible"))("the real Ansible agrees", () => {
     "agents: 3 change, 1 joins / tags / leader 0 / a2 dies at the start / repeat",
     ...(process.env["SIMULATE"] === undefined ? [] : ["agents: 20 change, 1 leaves / plan / leader 0 / repeat"]),
   ])("%s", async (scenario) => {
-    const change = typicalRollouts.find(({ name }) => scenario.startsWith(`${name} / `));
-    const simulated = await simulate<Recording>({
-      do: "record",
-      folder: temporaryFolder(),
-      changes: [change],
-      scenario,
-    });
-    const folder = temporaryFolder({ "cluster.mesos": change?.after ?? "", "out.deployed": simulated.state });
-    await mesosc(["compile", "cluster.mesos", "--format", "ansible"], { folder });
-    writeFileSync(join(folder, "replies.json"), JSON.stringify(simulated.replies));
-
-    const plugins = join(import.meta.dirname, "plugins");
-    const { status, stdout, stderr } = await runAsync("env", [
-      `--chdir=${folder}/out`,
-      `REPLAY=${folder}`,
-      `ANSIBLE_CONNECTION_PLUGINS=${plugins}/connection`,
-      `ANSIBLE_CALLBACK_PLUGINS=${plugins}/callback`,
-      "ANSIBLE_STDOUT_CALLBACK=summary",
-      "ansible-playbook",
-      "--connection=replay",
-      "--inventory=inventory.yml",
-      "--extra-vars=mesosc_allow_downtime=true",
-      ...wordsFor(simulated.flags),
-      "rollout.yml",
-    ]);
-
+    const { simulated, folder, status, stdout, stderr } = await replay(scenario);
     const summary = (JSON.parse(stdout || "[]") as string[]).join("\n");
     expect(withoutDuration(summary), stderr).toBe(withoutDuration(simulated.summary));
     const latest = readFileSync(join(folder, "latest"), "utf8");
@@ -81,3 +87,19 @@ describe.skipIf(lacks("python3", "ansible"))("the real Ansible agrees", () => {
     }
   });
 });
+
+test.skipIf(lacks("python3", "ansible"))(
+  "the playbook doesn't contact a former host that --limit excludes",
+  async () => {
+    const scenario = "servers: 2 stay, 1 join, 1 leave / plan / leader 0 / repeat";
+    const leaver = "10.0.2.1";
+    const contacted = (folder: string): string[] => readdirSync(folder).filter((name) => name.endsWith(".commands"));
+    const excluding = await replay(scenario, `--limit=all,!${leaver}`);
+    expect(excluding.status).toBe(2);
+    expect(contacted(excluding.folder).filter((name) => name.startsWith(`${leaver}.`))).toEqual([]);
+
+    const including = await replay(scenario, "--limit=all,!unrelated");
+    expect(including.status, including.stderr).toBe(0);
+    expect(contacted(including.folder).filter((name) => name.startsWith(`${leaver}.`))).not.toEqual([]);
+  },
+);
