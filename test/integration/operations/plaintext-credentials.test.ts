@@ -145,7 +145,7 @@ node n at ${address}\nensemble main { servers = ["${address}:2181"] }\n${roles}`
   ])("a drain through a standby when %s", async (_, own, hasTls, expected) => {
     await serve(5050, own !== "", '{"master/elected":0}');
     const leader = await serve(5060, hasTls);
-    expect(await call(await scriptOf("mesos-master", masters(own)), "request_drains a")).toMatch(expected);
+    expect(await call(await scriptOf("mesos-master", masters(own)), "with_leader request_drains a")).toMatch(expected);
     expect(leader.bytes).not.toContain(password);
   });
 });
