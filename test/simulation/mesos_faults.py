@@ -83,7 +83,7 @@ def kinds_at(moment: str, plain: Simulation) -> list[str]:
     if moment == START and any(step.drains for step in plan.steps):
         kinds += OF_FRAMEWORKS
     # Without a firewall, nothing can keep it from voting.
-    if moment == START and plan.left and plan.masters.members and "firewall" in plain.change.after:
+    if moment == START and plan.left and plan.masters.members and "firewall = nftables" in plain.change.after:
         kinds.append(RETURN)
     return kinds
 
