@@ -73,14 +73,13 @@ describe.skipIf(lacks(...rollouts))("recovery", () => {
     await assertInSync(run, [z2, z3, z4], file);
   });
 
-  it("accepts a limit for Ansible only if it includes all nodes, and excludes no former server", async () => {
+  it("accepts a limit for Ansible only if it includes the former servers", async () => {
     const { z2, z4 } = run.hosts;
     const other = await takeOffsiteBackup(run, z2);
     run.checkout.write("prod.mesos", withBackups(servers));
     const command = `mesosc restore ${other.archive} prod.mesos --confirm main --ssh-config "$SSH_CONFIG" -- --limit`;
-    expect((await run.checkout.run(`${command} z2`)).output).toContain("has to find all old servers");
-    const excluding = await run.checkout.run(`${command} 'all,!${z4.address}'`);
-    expect(excluding.output).toContain(`--limit excludes ${z4.address}`);
+    for (const limit of ["z2", "z?", `all,!${z4.address}`])
+      expect((await run.checkout.run(`${command} '${limit}'`)).output).toContain("has to find all old servers");
     expect(await isServing(run, z4)).toBe(true);
     assertSucceeded(await run.checkout.run(`${command} zookeeper`));
     expect(await isServing(run, z4)).toBe(false);

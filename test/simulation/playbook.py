@@ -23,6 +23,7 @@ class Playbook(Invocation):
         self.report = Report(self.options(), self.progress.append, is_check=flags.check)
         given = request.Flags(
             limit=tuple(node for node in nodes if node in (flags.limit or nodes)),
+            excludes_former_hosts=bool(flags.limit) and not self.world.hosts.keys() <= {*nodes.values(), *flags.limit},
             forks=flags.forks,
             is_restore=self.is_restore,
             is_check=flags.check,

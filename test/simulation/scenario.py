@@ -69,7 +69,7 @@ class Fault:
 
 
 STARTS = ("plan", "no-state", "check", "limit", "tags", "one-fork", "restart", "full-restart", "resync")
-"""How the first run is compiled or started."""
+"""How the first run of a sampled scenario is compiled or started. `_first_flags` has a few more."""
 WITH_APPLY = " with apply"
 REACTIONS = ("repeat", "recompile", "check", "revert", "stale-checkout", "stale-revert", "no-state")
 """The operator's reaction to the first run, before anything is repaired. A colleague performs the last three."""
@@ -229,7 +229,7 @@ class Simulation:
             self._check_resumed_plan()
             first = self.operator.run(self._first_flags())
         self._await_rival()
-        if self.injected or first.status != 0 or self.scenario.start in ("check", "limit", "tags"):
+        if self.injected or first.status != 0 or self.scenario.start in ("check", "limit", "only-nodes", "tags"):
             self._react()
             repair(world)
             world.clock.sleep(150)
@@ -299,6 +299,7 @@ class Simulation:
             ),
             "check": Flags(check=True),
             "limit": Flags(limit=(nodes[self.scenario.favorite % len(nodes)],)),
+            "only-nodes": Flags(limit=tuple(nodes)),
             "tags": Flags(tags=("zookeeper",)),
             "one-fork": Flags(forks=1),
             "restart": Flags({"mesosc_restart": self.change.service}),

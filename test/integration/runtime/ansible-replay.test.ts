@@ -1,5 +1,5 @@
 // The playbook sends the same commands and has the same outcome as the simulation, if the hosts give both the same replies.
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { mesosc } from "../../helpers/cli.ts";
@@ -34,8 +34,8 @@ function wordsFor({ limit, tags, check, forks }: Recording["flags"]): readonly s
 
 const withoutDuration = (summary: string): string => summary.replace(/ \d+ s\./, "");
 
-/** Simulates a scenario, and repeats its first run with Ansible and these further arguments. */
-async function replay(scenario: string, ...words: readonly string[]) {
+/** Simulates a scenario, and repeats its first run with Ansible, where `limit` replaces the scenario's own. */
+async function expectSameRun(scenario: string, limit?: string, files: Record<string, string> = {}) {
   const change = typicalRollouts.find(({ name }) => scenario.startsWith(`${name} / `));
   const simulated = await simulate<Recording>({
     do: "record",
@@ -43,7 +43,7 @@ async function replay(scenario: string, ...words: readonly string[]) {
     changes: [change],
     scenario,
   });
-  const folder = temporaryFolder({ "cluster.mesos": change?.after ?? "", "out.deployed": simulated.state });
+  const folder = temporaryFolder({ "cluster.mesos": change?.after ?? "", "out.deployed": simulated.state, ...files });
   await mesosc(["compile", "cluster.mesos", "--format", "ansible"], { folder });
   writeFileSync(join(folder, "replies.json"), JSON.stringify(simulated.replies));
 
@@ -58,11 +58,21 @@ async function replay(scenario: string, ...words: readonly string[]) {
     "--connection=replay",
     "--inventory=inventory.yml",
     "--extra-vars=mesosc_allow_downtime=true",
-    ...wordsFor(simulated.flags),
-    ...words,
+    ...wordsFor(limit === undefined ? simulated.flags : { ...simulated.flags, limit: [limit] }),
     "rollout.yml",
   ]);
-  return { simulated, folder, status, stdout, stderr };
+
+  const summary = (JSON.parse(stdout || "[]") as string[]).join("\n");
+  expect(withoutDuration(summary), stderr).toBe(withoutDuration(simulated.summary));
+  const latest = readFileSync(join(folder, "latest"), "utf8");
+  expect(status).toBe(simulated.status);
+  for (const [address, replies] of Object.entries(simulated.replies)) {
+    const commands = readFileSync(join(folder, `${address}.${latest}.commands`), "utf8")
+      .trimEnd()
+      .split("\n");
+    expect(commands, address).toEqual(replies.map(({ command }) => command));
+  }
+  return simulated;
 }
 
 describe.skipIf(lacks("python3", "ansible"))("the real Ansible agrees", () => {
@@ -74,32 +84,23 @@ describe.skipIf(lacks("python3", "ansible"))("the real Ansible agrees", () => {
     "agents: 3 change, 1 joins / tags / leader 0 / a2 dies at the start / repeat",
     ...(process.env["SIMULATE"] === undefined ? [] : ["agents: 20 change, 1 leaves / plan / leader 0 / repeat"]),
   ])("%s", async (scenario) => {
-    const { simulated, folder, status, stdout, stderr } = await replay(scenario);
-    const summary = (JSON.parse(stdout || "[]") as string[]).join("\n");
-    expect(withoutDuration(summary), stderr).toBe(withoutDuration(simulated.summary));
-    const latest = readFileSync(join(folder, "latest"), "utf8");
-    expect(status).toBe(simulated.status);
-    for (const [address, replies] of Object.entries(simulated.replies)) {
-      const commands = readFileSync(join(folder, `${address}.${latest}.commands`), "utf8")
-        .trimEnd()
-        .split("\n");
-      expect(commands, address).toEqual(replies.map(({ command }) => command));
-    }
+    await expectSameRun(scenario);
   });
 });
 
-test.skipIf(lacks("python3", "ansible"))(
-  "the playbook doesn't contact a former host that --limit excludes",
-  async () => {
-    const scenario = "servers: 2 stay, 1 join, 1 leave / plan / leader 0 / repeat";
-    const leaver = "10.0.2.1";
-    const contacted = (folder: string): string[] => readdirSync(folder).filter((name) => name.endsWith(".commands"));
-    const excluding = await replay(scenario, `--limit=all,!${leaver}`);
-    expect(excluding.status).toBe(2);
-    expect(contacted(excluding.folder).filter((name) => name.startsWith(`${leaver}.`))).toEqual([]);
-
-    const including = await replay(scenario, "--limit=all,!unrelated");
-    expect(including.status, including.stderr).toBe(0);
-    expect(contacted(including.folder).filter((name) => name.startsWith(`${leaver}.`))).not.toEqual([]);
-  },
-);
+describe.skipIf(lacks("python3", "ansible"))("the playbook only changes a former host within --limit", () => {
+  const leaver = "10.0.2.1";
+  test.each([
+    [`all,!${leaver}`, "only-nodes"],
+    ["@../limit.txt", "only-nodes"],
+    ["all,&??", "only-nodes"],
+    ["s1,s2,j1", "only-nodes"],
+    [`s1,s2,j1,${leaver}`, "plan"],
+    ["zookeeper,!unrelated", "plan"],
+  ])("%s", async (limit, start) => {
+    const scenario = `servers: 2 stay, 1 join, 1 leave / ${start} / leader 0 / repeat`;
+    const simulated = await expectSameRun(scenario, limit, { "limit.txt": `all\n!${leaver}\n` });
+    const commands = simulated.replies[leaver]?.map(({ command }) => command);
+    expect(commands?.includes("stop")).toBe(start === "plan");
+  });
+});

@@ -21,6 +21,7 @@ class Flags:
     limit: tuple[str, ...]
     """The nodes within --limit."""
     forks: int
+    excludes_former_hosts: bool = False
     is_restore: bool = False
     is_check: bool = False
     shows_diff: bool = False
@@ -54,6 +55,7 @@ def _request(adapter: Adapter, flags: Flags) -> Request:
         _require_confirmed_restore(adapter)
     return Request(
         limit=flags.limit,
+        excludes_former_hosts=flags.excludes_former_hosts,
         tags=tags,
         forks=flags.forks,
         is_review=flags.is_check,

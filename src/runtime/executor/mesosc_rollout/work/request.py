@@ -17,6 +17,8 @@ ALL = ("all",)
 class Request:
     limit: tuple[str, ...] | None = None
     """The nodes that may change; None for all."""
+    excludes_former_hosts: bool = False
+    """Whether Ansible's --limit leaves out a host that has left the cluster."""
     tags: tuple[str, ...] = ALL
     """The services and bundles that may change."""
     forks: int = 1
@@ -49,7 +51,8 @@ class Request:
         nodes = tuple(node for node in plan.nodes if node in limit)
         if not nodes:
             raise RolloutError("No node is selected.")
-        return Selection(plan, nodes, self.tags)
+        is_limited = len(nodes) < len(plan.nodes) or self.excludes_former_hosts
+        return Selection(plan, nodes, is_limited, self.tags)
 
 
 @dataclass(frozen=True)
@@ -58,11 +61,13 @@ class Selection:
 
     plan: Plan
     nodes: tuple[str, ...]
+    is_limited: bool
+    """Whether --limit leaves out any host. The run then changes no host that has left the cluster."""
     tags: tuple[str, ...] = ALL
 
     def among(self, hosts: Iterable[str]) -> tuple[str, ...]:
-        """The given hosts that the run may change. If all nodes are selected, so are the hosts that have left the cluster."""
-        if len(self.nodes) == len(self.plan.nodes):
+        """The given hosts that the run may change."""
+        if not self.is_limited:
             return tuple(hosts)
         nodes = set(self.nodes)
         return tuple(host for host in hosts if host in nodes)

@@ -25,10 +25,11 @@ REQUIRED = (
     "_low_level_execute_command",
     "_make_tmp_path",
     "_remove_tmp_path",
+    "_task._variable_manager._inventory.get_hosts",
     "_templar.copy_with_new_env",
     "_transfer_file",
 )
-"""The attributes of an action that `Transport` uses."""
+"""The attributes of an action that this module uses."""
 PLUGIN_CHOICES = ("ansible_connection", "ansible_become", "ansible_become_method", "ansible_shell_type")
 """The variables that Ansible evaluates before it creates a connection, so that they can't be corrected afterward."""
 
@@ -128,6 +129,11 @@ class Transport:
 
     def remove_directory(self, directory: str) -> None:
         self._action._remove_tmp_path(directory, force=True)
+
+
+def hosts_within_limit(action: ActionBase) -> set[str]:
+    """Ansible's variables only show this for the hosts of the play, and it doesn't apply --limit to a delegated task."""
+    return {str(host.name) for host in action._task._variable_manager._inventory.get_hosts(ignore_restrictions=True)}
 
 
 def _has(action: ActionBase, path: str) -> bool:
