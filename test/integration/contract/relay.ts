@@ -3,6 +3,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { request } from "node:http";
 import { connect, type Socket } from "node:net";
+import { Duplex } from "node:stream";
 import { text } from "node:stream/consumers";
 import { connect as connectTls } from "node:tls";
 import { scaledSeconds } from "../../helpers/timeouts.ts";
@@ -42,6 +43,10 @@ net.createServer((client) => {
   });
 }).listen(process.argv[1], () => console.log("ready"));`;
 
+/** Node.js 26 discards a connection that has unread data, such as a quick handshake. The Duplex hides it. */
+const withTls = (socket: Socket): Socket =>
+  connectTls({ socket: Duplex.from({ readable: socket, writable: socket }), rejectUnauthorized: false });
+
 /** `path` is for a Unix socket. The relay ends with the lab. */
 export async function openRelay(lab: Lab, path: string): Promise<Relay> {
   const [enter = "", ...args] = [...lab.enter, process.execPath, "--eval", script, path];
@@ -59,7 +64,7 @@ export async function openRelay(lab: Lab, path: string): Promise<Relay> {
   const exchange = async (url: URL, { credentials, json }: RequestOptions): Promise<Reply> => {
     const socket = await open(url.hostname, url.port);
     const options = {
-      createConnection: () => (url.protocol === "https:" ? connectTls({ socket, rejectUnauthorized: false }) : socket),
+      createConnection: () => (url.protocol === "https:" ? withTls(socket) : socket),
       path: url.pathname + url.search,
       method: json === undefined ? "GET" : "POST",
       headers: { Host: url.host, ...(json && { "Content-Type": "application/json" }) },
