@@ -5,7 +5,7 @@ import type { Theme } from "../../src/surfaces/graph/style.ts";
 import type { Result, Requests } from "./compile.ts";
 import { paragraph, part } from "./dom.ts";
 import { startWorker } from "./downloads.ts";
-import { keepDraft } from "./draft.ts";
+import { isSourceOfLink, keepDraft } from "./draft.ts";
 import { droppedFiles, pickedFiles, type ReadFile } from "./dropped-files.ts";
 import { escape } from "./escape.ts";
 import { startExamples } from "./examples.ts";
@@ -163,7 +163,10 @@ export async function startPlayground(element: HTMLElement, worker: Worker): Pro
   files.addEventListener("change", ({ target }) => {
     if (!(target instanceof HTMLSelectElement)) return;
     node = target.value;
-    void update().then(() => files.querySelector("select")?.focus());
+    void update().then(() => {
+      // The update replaces the menu, which loses the focus. By then, the user may be typing elsewhere.
+      if (document.activeElement === document.body) files.querySelector("select")?.focus();
+    });
   });
   document.addEventListener("themechange", () => void update());
 
@@ -223,7 +226,7 @@ export async function startPlayground(element: HTMLElement, worker: Worker): Pro
 
   if (isPage) startBar();
   const draft = keepDraft(() => source.files());
-  const hasLink = isPage && isLink(location.hash) && location.hash !== draft?.hash;
+  const hasLink = isPage && isLink(location.hash) && !isSourceOfLink(draft);
   const linked = hasLink ? await decodeState(location.hash.slice(1)) : undefined;
   const message = hasLink && linked === undefined ? damagedLink : "";
   status.textContent = message;

@@ -84,15 +84,19 @@ describe.skipIf(lacks("chromium"))("the website", () => {
     await complete("hea", "jvm { heap = … }");
     await page.keyboard.insertText("1GB");
     expect(await textIn(page)).toContain(" at 10.0.0.[1..3]");
-    expect((await page.locator(".cm-line").allInnerTexts()).slice(3)).toEqual([
-      "  jvm {",
-      '    options = ["-Dn=${node.name}"]',
-      "    heap = 1GB",
-      "  }",
-      "}",
-      "client billing at 10.30.0.0/24 { zk = main/billing }",
-      "client operators at 10.9.0.0/24 { uses = [main] }",
-    ]);
+    // Until the next analysis, the hint of the ensemble can follow the inserted lines.
+    const lines = async (): Promise<string[]> => (await page.locator(".cm-line").allInnerTexts()).slice(3);
+    await expect
+      .poll(lines, { timeout: waitTimeout })
+      .toEqual([
+        "  jvm {",
+        '    options = ["-Dn=${node.name}"]',
+        "    heap = 1GB",
+        "  }",
+        "}",
+        "client billing at 10.30.0.0/24 { zk = main/billing }",
+        "client operators at 10.9.0.0/24 { uses = [main] }",
+      ]);
   });
 
   it("lists errors before warnings, and formats the code in their messages", async () => {
@@ -284,6 +288,51 @@ describe.skipIf(lacks("chromium"))("the website", () => {
         await goBack();
         await shows(page, note);
       }
+    });
+
+    it("keeps it if the link changes after a reload has begun", async () => {
+      const page = await openPlayground();
+      await page.locator(".cm-content").first().focus();
+      await page.keyboard.press("Control+Home");
+      // The reload gets its page after the link has changed.
+      page.removeAllListeners("console");
+      const edited = page.waitForEvent("console");
+      await page.route("**/playground.html", (route) => edited.then(() => route.continue()));
+      const reloaded = page.waitForEvent("load");
+      await page.evaluate(`navigation.addEventListener("currententrychange", () => console.log("edited"));
+        location.reload();
+        document.execCommand("insertText", false, "${note}");`);
+      await reloaded;
+      await page.waitForSelector("[data-ready]");
+      expect(await textIn(page)).toContain(note);
+    });
+
+    it("opens another link in the same tab, and keeps the text in the menu", async () => {
+      const page = await openPlayground();
+      await page.getByLabel("Example").selectOption("Nodes in a separate file");
+      await shows(page, "nodes.mesos");
+      const link = page.url();
+      await insert(page, "Control+a", note);
+      await page.goto(`${server.address}guides/start.html`);
+      await page.goBack();
+      await shows(page, note);
+      await page.goto(`${server.address}guides/start.html`);
+      await page.goto(link);
+      await shows(page, "nodes.mesos");
+      await page.getByLabel("Example").selectOption("Your text 1");
+      await shows(page, note);
+      expect(await page.getByLabel("cluster.mesos").innerText()).toBe(note);
+    });
+
+    it("leaves the focus in the editor when another node's files arrive", async () => {
+      const page = await openPlayground();
+      const shown = await page.locator("select[data-node]").elementHandle();
+      await page.evaluate(`const menu = document.querySelector("select[data-node]");
+        menu.value = "a2";
+        menu.dispatchEvent(new Event("change", { bubbles: true }));
+        document.querySelector(".cm-content").focus();`);
+      await shown?.waitForElementState("hidden");
+      expect(await page.locator(".cm-content:focus").count()).toBe(1);
     });
 
     it("keeps it on the home page, through mistakes and a visit to another page", async () => {
