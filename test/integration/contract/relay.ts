@@ -43,9 +43,9 @@ net.createServer((client) => {
   });
 }).listen(process.argv[1], () => console.log("ready"));`;
 
-/** Node.js 26 discards a connection that has unread data, such as a quick handshake. The Duplex hides it. */
+/** Node.js 26 discards a connection that has unread data, such as a quick handshake. The wrapper hides it. */
 const withTls = (socket: Socket): Socket =>
-  connectTls({ socket: Duplex.from({ readable: socket, writable: socket }), rejectUnauthorized: false });
+  connectTls({ socket: Duplex.fromWeb(Duplex.toWeb(socket)), rejectUnauthorized: false });
 
 /** `path` is for a Unix socket. The relay ends with the lab. */
 export async function openRelay(lab: Lab, path: string): Promise<Relay> {
