@@ -16,7 +16,8 @@ import { align } from "./align.ts";
 import { arrange } from "./arrange.ts";
 import { print, type Replacement } from "./print.ts";
 import { parse } from "../compiler/syntax/parse.ts";
-import type { FileSyntax } from "../compiler/syntax/syntax.ts";
+import { selectorSetting, type FileSyntax } from "../compiler/syntax/syntax.ts";
+import { syntaxAt } from "../compiler/syntax/walk.ts";
 
 /** Files with syntax errors are not formatted. */
 export interface Unformatted {
@@ -33,20 +34,31 @@ export function format(source: Source): { readonly text: string } | Unformatted 
 export function formatRange(source: Source, range: Range): { readonly edits: readonly Edit[] } | Unformatted {
   const formatted = replacements(source);
   if ("diagnostics" in formatted) return formatted;
-  // Parts with the same `token` are applied together. Otherwise, a comma that moves could be lost or doubled.
-  const touched = new Set(
-    formatted.parts.flatMap(({ start, end, token }) => (start <= range.end && end >= range.start ? [token] : [])),
-  );
-  const edits = formatted.parts
-    .filter(({ start, end, text, token }) => touched.has(token) && source.text.slice(start, end) !== text)
+  const { file, parts } = formatted;
+  // The column of `observers` decides whether a word below it is a label, so that setting is only formatted as a whole.
+  const touched = partsIn([range], parts);
+  const selectors = [touched[0]?.start ?? 0, touched.at(-1)?.end ?? 0]
+    .flatMap((offset) => syntaxAt(file, offset))
+    .filter((each) => each.kind === "setting" && each.key.text === selectorSetting);
+  const edits = partsIn([range, ...selectors.map(({ span }) => span)], parts)
+    .filter(({ start, end, text }) => source.text.slice(start, end) !== text)
     .map(({ start, end, text }): Edit => ({ span: { source, start, end }, text }));
   return { edits };
 }
 
-function replacements(source: Source): { readonly parts: readonly Replacement[] } | Unformatted {
+/** Parts with the same `token` are applied together. Otherwise, a comma that moves could be lost or doubled. */
+function partsIn(ranges: readonly Range[], parts: readonly Replacement[]): readonly Replacement[] {
+  const touched = parts.filter(({ start, end }) => ranges.some((range) => start <= range.end && end >= range.start));
+  const tokens = new Set(touched.map(({ token }) => token));
+  return parts.filter(({ token }) => tokens.has(token));
+}
+
+function replacements(
+  source: Source,
+): { readonly file: FileSyntax; readonly parts: readonly Replacement[] } | Unformatted {
   const { file, diagnostics } = parse(source);
   if (diagnostics.length > 0) return { diagnostics: withMaskedPasswords(diagnostics, [source]) };
-  return { parts: withCutsKept(withLineEndingsOf(source, print(source, align(arrange(file)))), file) };
+  return { file, parts: withCutsKept(withLineEndingsOf(source, print(source, align(arrange(file)))), file) };
 }
 
 /** Uses CRLF if most lines of the source do, as in a Git clone with `core.autocrlf`. */

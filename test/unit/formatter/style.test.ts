@@ -1,5 +1,6 @@
 // The formatter's style rules. Each pair is a source and its formatted version.
 import { describe, expect, test } from "vitest";
+import { applyFix } from "../../../src/compiler/diagnostics/fixes.ts";
 import { format, formatRange } from "../../../src/formatter/format.ts";
 
 function formatted(text: string): string {
@@ -194,6 +195,16 @@ test("formatting a range changes only what it touches", () => {
     [13, 13, " "],
     [14, 14, " "],
   ]);
+});
+
+test("formatting a range never moves `observers` into the column of its labels", () => {
+  const text = "ensemble e {\nobservers = a,\n  rack = b, c\n}\n";
+  const source = { uri: "a.mesos", name: "a.mesos", text };
+  for (let end = 0; end <= text.length; end++) {
+    const result = formatRange(source, { start: 0, end });
+    const edited = applyFix({ title: "", edits: "edits" in result ? result.edits : [] }).get(source) ?? text;
+    expect(format({ ...source, text: edited })).toEqual(format(source));
+  }
 });
 
 test("a formatted source needs no edits", () => {
