@@ -134,9 +134,12 @@ export const url = textType(
   "allowed",
 );
 
+/** In the output directory on Windows, a backslash separates names too. */
+const dotSegment = /\/\.(?:\/|$)|[\\/]\.\.(?:[\\/]|$)/;
+
 /** An absolute path without `.` and `..`, or a URL such as `file:///…`. */
 function isPlainPath(text: string): boolean {
-  return /^(?:\/|file:\/|[a-z]+:\/\/)/.test(text) && !/[\n\r]|\/\.\.?(?:\/|$)/.test(text);
+  return /^(?:\/|file:\/|[a-z]+:\/\/)/.test(text) && !/[\n\r]/.test(text) && !dotSegment.test(text);
 }
 
 /** If the option names a file, `file("…")` and `secret("…")` provide its content; the target determines its path on the node. */
@@ -152,7 +155,7 @@ export const path: ValueType = {
     if (isFileUrl && option.pattern?.startsWith("^file:") !== true && option.facts.takesFileUrl !== true)
       return rejectValue(datum, option, "an absolute path, not a URL", report);
     const hasDotSegment =
-      datum.kind === "string" || datum.kind === "word" ? /^(?:\/.*)?\/\.\.?(?:\/|$)/.test(datum.text) : false;
+      (datum.kind === "string" || datum.kind === "word") && datum.text.startsWith("/") && dotSegment.test(datum.text);
     const expected = hasDotSegment ? "an absolute path without `.` and `..`" : this.expects(option);
     return textType(expected, isPlainPath, "rejected").read(datum, option, report);
   },

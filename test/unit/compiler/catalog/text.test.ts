@@ -9,7 +9,7 @@ test("a path must be absolute and free of traversal", () => {
   expect(valueOrError(quoted("file:///etc/x"), option({ type: "path", pattern: "^[^=]*$" }))).toContain("not a URL");
   expect(valueOrError(quoted("file:///etc/x"), option({ type: "path", takesFileUrl: true }))).toBe("file:///etc/x");
   expect(valueOrError(quoted("file:///etc/x"), option({ type: "path", pattern: "^file:/" }))).toBe("file:///etc/x");
-  for (const wrong of ["var/lib", "/var/../etc", "/var/..", "/a\nb"])
+  for (const wrong of ["var/lib", "/var/../etc", "/var/..", "/var/..\\etc", "/var\\..", "/a\nb"])
     expect(valueOrError(quoted(wrong), path)).toContain("wrong-type");
 });
 
