@@ -105,7 +105,8 @@ test.each(layouts)("a corrupted list is reported in %s", async (layout) => {
     expect(found).not.toEqual([]);
     // The services of one Compose file, and numbered hosts with a list each, certainly belong together. A Compose file can have
     // several ensembles, though, so a service needs an address or a name in common with the others.
-    const sharesNothing = kind === "wrong hosts" && shape.hosts === "addresses" && shape.ownHost !== "listed";
+    const sharesNothing =
+      shape.hosts === "addresses" && (kind === "no list" || (kind === "wrong hosts" && shape.ownHost !== "listed"));
     if (
       (layout === "Compose" && !sharesNothing) ||
       (layout.startsWith("numbered") && !/no list|wrong hosts/.test(kind))
