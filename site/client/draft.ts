@@ -3,29 +3,26 @@ import { tryTo } from "../../src/support/try-to.ts";
 import type { State } from "./state.ts";
 
 export interface Draft extends State {
-  /** The entry of the browser's history in which the text was edited. */
-  readonly entry: string | undefined;
+  /** The `currentEntry` in which the text was edited. */
+  readonly entry: string;
 }
 
-/** It survives a reload and changes to the link. Browsers from before 2026 may have none. */
-function currentEntry(): string | undefined {
-  return "navigation" in globalThis ? navigation.currentEntry?.key : undefined;
+const key = `draft:${location.pathname.replace(/index\.html$/, "")}`;
+
+/** Identifies the entry of the browser's history. Unlike the link, its key can't change while a reload is under way. */
+export function currentEntry(): string {
+  return ("navigation" in globalThis ? navigation.currentEntry?.key : undefined) ?? location.hash;
 }
 
-/** Whether the page's link was made from this draft. Such a link can lack the last keystrokes. */
-export function isSourceOfLink(draft: Draft | undefined): boolean {
-  return draft?.entry !== undefined && draft.entry === currentEntry();
+/** A browser can block its storage, or limit the size. There is then no draft, because an outdated one would override the link. */
+export function saveDraft(files: State["files"]): void {
+  const draft: Draft = { files, entry: currentEntry() };
+  tryTo(() => {
+    sessionStorage.removeItem(key);
+    sessionStorage.setItem(key, JSON.stringify(draft));
+  });
 }
 
-/** Returns the draft of the previous visit. A browser can block its storage, or limit the size. */
-export function keepDraft(files: () => State["files"]): Draft | undefined {
-  const key = `draft:${location.pathname.replace(/index\.html$/, "")}`;
-  const save = (): void => {
-    const draft: Draft = { files: files(), entry: currentEntry() };
-    if (Object.keys(draft.files).length > 0) tryTo(() => sessionStorage.setItem(key, JSON.stringify(draft)));
-  };
-  addEventListener("pagehide", save);
-  // A phone discards a tab in the background without `pagehide`.
-  document.addEventListener("visibilitychange", save);
+export function readDraft(): Draft | undefined {
   return tryTo(() => JSON.parse(sessionStorage.getItem(key) ?? "") as Draft);
 }

@@ -5,7 +5,7 @@ import type { Theme } from "../../src/surfaces/graph/style.ts";
 import type { Result, Requests } from "./compile.ts";
 import { paragraph, part } from "./dom.ts";
 import { startWorker } from "./downloads.ts";
-import { isSourceOfLink, keepDraft } from "./draft.ts";
+import { currentEntry, readDraft, saveDraft } from "./draft.ts";
 import { droppedFiles, pickedFiles, type ReadFile } from "./dropped-files.ts";
 import { escape } from "./escape.ts";
 import { startExamples } from "./examples.ts";
@@ -101,6 +101,7 @@ export async function startPlayground(element: HTMLElement, worker: Worker): Pro
   /** The link has the current text of the editors, and nothing else. It doesn't wait for the compiler, so it is never outdated. */
   async function updateLink(): Promise<void> {
     const texts = source.files();
+    saveDraft(texts);
     const link = await encodeFiles(texts);
     if (JSON.stringify(texts) !== JSON.stringify(source.files())) return updateLink();
     if (isPage) history.replaceState(null, "", `#${link}`);
@@ -225,11 +226,14 @@ export async function startPlayground(element: HTMLElement, worker: Worker): Pro
   }
 
   if (isPage) startBar();
-  const draft = keepDraft(() => source.files());
-  const hasLink = isPage && isLink(location.hash) && !isSourceOfLink(draft);
+  const draft = readDraft();
+  // The link of the draft's own history entry can lack the last keystrokes.
+  const hasLink = isPage && isLink(location.hash) && currentEntry() !== draft?.entry;
   const linked = hasLink ? await decodeState(location.hash.slice(1)) : undefined;
   const message = hasLink && linked === undefined ? damagedLink : "";
   status.textContent = message;
+  // The editors report an edit after a pause. A phone discards a tab in the background without `pagehide`.
+  for (const event of ["pagehide", "visibilitychange"]) addEventListener(event, () => saveDraft(source.files()));
   const first = linked ?? draft;
   // The page is prerendered with the output of its example.
   if (first === undefined) return load(JSON.parse(element.dataset["state"] ?? "") as State);

@@ -307,6 +307,19 @@ describe.skipIf(lacks("chromium"))("the website", () => {
       expect(await textIn(page)).toContain(note);
     });
 
+    it("keeps it in the link if the storage fills up", async () => {
+      const page = await openPlayground();
+      await page.reload();
+      await page.waitForSelector("[data-ready]");
+      const link = page.url();
+      await page.evaluate("void (Storage.prototype.setItem = () => { throw new Error('full'); })");
+      await insert(page, "Control+Home", `${note}\n`);
+      await page.waitForURL((url) => url.href !== link);
+      await page.reload();
+      await page.waitForSelector("[data-ready]");
+      expect(await textIn(page)).toContain(note);
+    });
+
     it("opens another link in the same tab, and keeps the text in the menu", async () => {
       const page = await openPlayground();
       await page.getByLabel("Example").selectOption("Nodes in a separate file");
