@@ -147,7 +147,7 @@ class Simulation:
         self.world.trace = [] if is_traced else None
         self.operators: list[Operator] = []
         self.operator = self.checkout(
-            "alice", change.after, "" if scenario.start == "no-state" else self.committed_state
+            "alice", change.after, "" if scenario.start.endswith("no-state") else self.committed_state
         )
         if change.has_backup:
             members = {(each.host.name, each.name) for each in self.world.services() if each.data}
@@ -229,7 +229,7 @@ class Simulation:
             self._check_resumed_plan()
             first = self.operator.run(self._first_flags())
         self._await_rival()
-        if self.injected or first.status != 0 or self.scenario.start in ("check", "limit", "only-nodes", "tags"):
+        if self.injected or first.status != 0 or first.flags.check or first.flags.limit or first.flags.tags:
             self._react()
             repair(world)
             world.clock.sleep(150)
@@ -300,6 +300,7 @@ class Simulation:
             "check": Flags(check=True),
             "limit": Flags(limit=(nodes[self.scenario.favorite % len(nodes)],)),
             "only-nodes": Flags(limit=tuple(nodes)),
+            "only-nodes, no-state": Flags(limit=tuple(nodes)),
             "tags": Flags(tags=("zookeeper",)),
             "one-fork": Flags(forks=1),
             "restart": Flags({"mesosc_restart": self.change.service}),

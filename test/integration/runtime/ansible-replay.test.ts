@@ -32,7 +32,9 @@ function wordsFor({ limit, tags, check, forks }: Recording["flags"]): readonly s
   ];
 }
 
-const withoutDuration = (summary: string): string => summary.replace(/ \d+ s\./, "");
+/** Without a state file, only the replay has that warning, because its checkout isn't the one that has deployed the hosts. */
+const comparable = (summary: string): string =>
+  summary.replace(/ \d+ s\./, "").replace(/\nWarning: Neither a state file nor Git .*/, "");
 
 /** Simulates a scenario, and repeats its first run with Ansible, where `limit` replaces the scenario's own. */
 async function expectSameRun(scenario: string, limit?: string, files: Record<string, string> = {}) {
@@ -63,7 +65,7 @@ async function expectSameRun(scenario: string, limit?: string, files: Record<str
   ]);
 
   const summary = (JSON.parse(stdout || "[]") as string[]).join("\n");
-  expect(withoutDuration(summary), stderr).toBe(withoutDuration(simulated.summary));
+  expect(comparable(summary), stderr).toBe(comparable(simulated.summary));
   const latest = readFileSync(join(folder, "latest"), "utf8");
   expect(status).toBe(simulated.status);
   for (const [address, replies] of Object.entries(simulated.replies)) {
@@ -102,5 +104,10 @@ describe.skipIf(lacks("python3", "ansible"))("the playbook only changes a former
     const simulated = await expectSameRun(scenario, limit, { "limit.txt": `all\n!${leaver}\n` });
     const commands = simulated.replies[leaver]?.map(({ command }) => command);
     expect(commands?.includes("stop")).toBe(start === "plan");
+  });
+
+  test("a group doesn't match a host that the state file lacks", async () => {
+    const scenario = "servers: 2 stay, 1 join, 1 leave / only-nodes, no-state / leader 0 / repeat";
+    expect((await expectSameRun(scenario, "zookeeper")).summary).toContain(`--limit or --tags left out ${leaver}`);
   });
 });

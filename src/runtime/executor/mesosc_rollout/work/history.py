@@ -158,10 +158,7 @@ def is_open(cluster: Cluster, selection: Selection, checkout: CheckoutState) -> 
 
     Such a run is recorded even if it has no step.
     """
-    latest, is_whole = (
-        checkout.latest,
-        set(cluster.plan.nodes) <= set(selection.nodes) & cluster.reached,
-    )
+    latest, is_whole = checkout.latest, not selection.is_limited and cluster.reached.issuperset(cluster.plan.nodes)
     return latest is not None and latest.outcome != "finished" and is_whole and not checkout.reverts
 
 

@@ -62,7 +62,7 @@ class Selection:
     plan: Plan
     nodes: tuple[str, ...]
     is_limited: bool
-    """Whether --limit leaves out any host. The run then changes no host that has left the cluster."""
+    """Whether --limit leaves out any host. The hosts that have left the cluster then take no step."""
     tags: tuple[str, ...] = ALL
 
     def among(self, hosts: Iterable[str]) -> tuple[str, ...]:

@@ -132,7 +132,7 @@ class Transport:
 
 
 def hosts_within_limit(action: ActionBase) -> set[str]:
-    """Ansible's variables only show this for the hosts of the play, and it doesn't apply --limit to a delegated task."""
+    """The hosts that --limit matches, also outside the play. Ansible doesn't apply the limit to a delegated task."""
     return {str(host.name) for host in action._task._variable_manager._inventory.get_hosts(ignore_restrictions=True)}
 
 

@@ -2,14 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Container, Iterable, Mapping, Sequence
 from typing import TypedDict, cast
 
 from ansible.errors import AnsibleError
 
 from mesosc_rollout.base.options import PREFIX, VARIABLES
 from mesosc_rollout.inputs.compiled_output import CompiledOutput
-from mesosc_rollout.inputs.plan import Plan
+from mesosc_rollout.inputs.plan import Group, Plan
+from mesosc_rollout.inputs.state_file import State
 
 Groups = Mapping[str, Sequence[str]]
 
@@ -41,10 +42,20 @@ def former_hosts(compiled: CompiledOutput, addresses: Iterable[str]) -> list[For
     """
     plan, state, hosts = compiled.plan, compiled.read_state(), []
     for address in sorted(addresses):
-        groups = [each for each in plan.groups if state.find(address, each.service)] or plan.groups
+        groups = _recorded_groups(plan, state, address) or plan.groups
         names = [*(each.inventory_group for each in groups), f"ssh_{plan.inventory}", f"left_{plan.inventory}"]
         hosts.append(FormerHost(name=address, groups=names))
     return hosts
+
+
+def excludes_any(compiled: CompiledOutput, addresses: Iterable[str], within_limit: Container[str]) -> bool:
+    """Whether a --limit leaves out one of these former hosts. One that has got all groups may only match by accident."""
+    plan, state = compiled.plan, compiled.read_state()
+    return not all(address in within_limit and _recorded_groups(plan, state, address) for address in addresses)
+
+
+def _recorded_groups(plan: Plan, state: State, address: str) -> list[Group]:
+    return [each for each in plan.groups if state.find(address, each.service)]
 
 
 def evaluated_variables(variables: Mapping[str, object], evaluate: Callable[[object], object]) -> dict[str, object]:
