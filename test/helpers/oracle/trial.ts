@@ -137,8 +137,9 @@ function tryEdit(trial: Trial, original: Accepted, random: Random): void {
 
   const after = readIfAccepted(cluster, analysis);
   if (after !== undefined) {
+    const announcesMove = analysis.diagnostics.some(({ code }) => code.code === "state-moved");
     const violations = [
-      ...checkEdit(original.services, after.services),
+      ...checkEdit(original.services, after.services, announcesMove),
       ...checkFrameworks(original, after),
       ...checkServices(after.services, cluster.externals),
     ];

@@ -35,7 +35,7 @@ export const acceptedMeanings: readonly Review[] = [
     "a name that the author chooses: a cluster, a user, a role, a unit, an attribute, or the value of a label",
     (mutant) =>
       (isTypo(mutant) || mutant.after === "rl") &&
-      /^name cluster|\.(?:user|cluster|mesos_role|After|cpus\(db\))$|^key .*\.(?:users|attributes)\.|^value node\.(?:rack|zone)/.test(
+      /^name (?:cluster|agents)|\.(?:user|cluster|mesos_role|After|cpus\(db\))$|^key .*\.(?:users|attributes)\.|^value node\.(?:rack|zone)/.test(
         mutant.place,
       ),
   ],
