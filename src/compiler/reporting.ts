@@ -1,6 +1,7 @@
 // Decides which diagnostics are reported, by applying `allow` comments and the severities in mesosc.json.
 import { applyAllows } from "./checks/apply-allows.ts";
 import myidChanged from "./checks/changes/myid-changed.ts";
+import type { Finding } from "./checks/check.ts";
 import { checks, checksOfChanges } from "./checks/checks.ts";
 import ensembleOutdated from "./checks/clients/ensemble-outdated.ts";
 import { comparisonSkipped, portShared, stateShared } from "./checks/codes.ts";
@@ -65,7 +66,7 @@ export function report(
     code.isAssumption === true &&
     (typeof acceptsAssumptions === "boolean" ? acceptsAssumptions : acceptsAssumptions.includes(code.code));
   const relevant = unsuppressed.filter((each) => !isAccepted(each)).map(raisePublicPassword);
-  const diagnostics = preferChangedIds(relevant, settings);
+  const diagnostics = omitConsequences(preferChangedIds(relevant, settings), settings);
   // mesosc.json can lower an error, so that files are generated in spite of it.
   const clashes = applySeverities(diagnostics, settings).some(isOwnError) ? [] : raw.findFileClashes();
   const reported = applySeverities([...diagnostics, ...clashes, ...missingSecrets(linked, options)], settings);
@@ -87,6 +88,15 @@ function preferChangedIds(diagnostics: readonly Diagnostic[], settings: Settings
   const changed = diagnostics.filter(({ code }) => code.code === myidChanged.code);
   if (!applySeverities(changed, settings).some(isError)) return diagnostics;
   return diagnostics.filter(({ code }) => code.code !== myidPositional.code);
+}
+
+/** With `version = 3.9.7` on Debian 13, the mistake is the missing `packaging`, and not a defect of the packaged 3.9.3. */
+function omitConsequences(diagnostics: readonly Diagnostic[], settings: Settings): readonly Diagnostic[] {
+  const errors = applySeverities(diagnostics, settings).filter(isError);
+  return diagnostics.filter(({ data }) => {
+    const cause = (data as Partial<Finding> | undefined)?.followsFrom;
+    return cause === undefined || !errors.some(({ span }) => span === cause);
+  });
 }
 
 /** A password that can't become a secret is an error. The linker reports it with a lower severity, so that a comment can allow it. */

@@ -1239,8 +1239,8 @@ messages:
     inconclusive: true
     cause: the leader sends a snapshot to a follower, because `forceSnapshotSync` is set
     help: >-
-      This is expected. mesosc sets the option for versions that can otherwise lose acknowledged writes; see
-      `mesosc explain forceSnapshotSync`
+      Before 3.8.5, and in 3.9.0 to 3.9.3, such a snapshot can make znodes unreadable, so upgrade ZooKeeper. Newer
+      versions don't need the option; see `mesosc explain sync-unsafe`
 
   - text: "Unhandled scenario for peer sid: … txnLogSyncEnabled=false"
     since: 3.6.0

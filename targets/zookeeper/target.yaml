@@ -283,8 +283,16 @@ derived:
           - &snapshot-sync { option: forceSnapshotSync, is: "true" }
         sources:
           - "apache/zookeeper@release-3.9.5: zookeeper-server/src/main/java/org/apache/zookeeper/server/quorum/LearnerHandler.java (syncFollower)"
+    # A snapshot has the ACLs before the znodes, so a znode that gets a new ACL meanwhile refers to one that is missing.
+    causes: &missing-acl
+      name: ZOOKEEPER-4846
+      versions: [{ until: 3.8.4 }, { since: 3.9.0, until: 3.9.3 }]
+      sources:
+        - https://github.com/apache/zookeeper/pull/2222 (the fix, in 3.8.5 and 3.9.4)
   forceSnapshotSync:
     value: true
+    isAssumed: true
+    causes: *missing-acl
     prevents:
       # A follower records the new epoch before it logs the leader's transactions. After a crash, it can win an election.
       - name: ZOOKEEPER-4785

@@ -33,6 +33,7 @@ export const offByDefault = [
   "logs-unpruned",
   "os-assumed",
   "runs-as-root",
+  "sync-undecided",
   "sync-unsafe",
   "tasks-unrestricted",
   "user-required",

@@ -32,6 +32,7 @@ export const examples: readonly CodeExample[] = [...codes.values()].flatMap((cod
         "authentication-incomplete",
         "firewall-missing",
         "os-assumed",
+        "sync-undecided",
         "version-unpinned",
       ),
     };

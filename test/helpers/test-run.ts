@@ -15,12 +15,13 @@ export interface Run {
 
 /**
  * The severities in the mesosc.json above all temporary directories. Like `offByDefault` in analyze.ts, they let a test omit `os`,
- * `firewall`, `peer_users` and the versions. `strictFolder` in folder.ts creates a directory to which they don't apply.
+ * `firewall`, `peer_users`, `forceSnapshotSync` and the versions. `strictFolder` in folder.ts creates a directory to which they don't apply.
  */
 export const withoutStatements: ReadonlyMap<string, "off"> = new Map([
   ["authentication-incomplete", "off"],
   ["firewall-missing", "off"],
   ["os-assumed", "off"],
+  ["sync-undecided", "off"],
   ["version-unpinned", "off"],
 ]);
 

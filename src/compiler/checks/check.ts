@@ -36,6 +36,8 @@ export interface Finding extends Words {
   readonly isExplicit?: boolean;
   /** Set for a change whose data a rollout moves safely by itself. It is a notice, and so blocks nothing. */
   readonly isMovedByPlaybook?: boolean;
+  /** The finding is omitted while an error is reported at this span, because correcting that error resolves both. */
+  readonly followsFrom?: Span | undefined;
   readonly fix?: Fix | undefined;
   readonly otherFix?: Fix | undefined;
 }

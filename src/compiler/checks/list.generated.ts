@@ -115,6 +115,7 @@ export { default as peerTls } from "./tls/peer-tls.ts";
 export { default as plaintextPort } from "./tls/plaintext-port.ts";
 export { default as tlsIncomplete } from "./tls/tls-incomplete.ts";
 export { default as tlsMismatch } from "./tls/tls-mismatch.ts";
+export { default as releaseUnpackaged } from "./versions/release-unpackaged.ts";
 export { default as versionEndOfLife } from "./versions/version-end-of-life.ts";
 export { default as versionUnpinned } from "./versions/version-unpinned.ts";
 export { default as versionVulnerable } from "./versions/version-vulnerable.ts";
@@ -136,6 +137,7 @@ export { default as peerAuthentication } from "./zookeeper/peer-authentication.t
 export { default as reconfigEnabled } from "./zookeeper/reconfig-enabled.ts";
 export { default as runsAsRoot } from "./zookeeper/runs-as-root.ts";
 export { default as serverLineInvalid } from "./zookeeper/server-line-invalid.ts";
+export { default as syncUndecided } from "./zookeeper/sync-undecided.ts";
 export { default as syncUnsafe } from "./zookeeper/sync-unsafe.ts";
 export { default as userRequired } from "./zookeeper/user-required.ts";
 export { default as zkSessionTimeouts } from "./zookeeper/zk-session-timeouts.ts";

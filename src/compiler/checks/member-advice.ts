@@ -77,7 +77,7 @@ function listRoles(members: readonly Member[]): readonly Role[] {
 }
 
 /** A packaging that provides the version, if the current packaging of an affected member doesn't. */
-function suggestPackaging(role: Role, affected: readonly Member[], version: Version): Advice | undefined {
+export function suggestPackaging(role: Role, affected: readonly Member[], version: Version): Advice | undefined {
   // Only a cluster file can set `packaging`. Existing files, such as a zoo.cfg, have no such setting.
   if (existingFilesAt(role) !== undefined) return undefined;
   const memberWithoutPackage = affected.find((member) => !provides(member.packaging, version, member));

@@ -17,7 +17,7 @@ export const clusterOwner: Owner = { kind: "cluster", name: "" };
 /** One setting of one declaration, independent of where and how the cluster file sets it. */
 export interface Change {
   readonly owner: Owner;
-  /** Such as `jvm`. */
+  /** Such as `jvm`, or `on z3`. */
   readonly section: string | undefined;
   /** For the addresses of a client, `at`. */
   readonly key: string;

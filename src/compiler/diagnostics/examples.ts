@@ -73,8 +73,10 @@ const defaultVersions: readonly (readonly [program: string, version: string, dec
 function withStatements(files: ExampleFiles): ExampleFiles {
   const { before, ...current } = files;
   const source = Object.values(current).join("");
-  const stated = eachText(current, (text) => addStatements(text, withoutCarets(source)));
-  return before === undefined ? stated : { before: addStatements(before, before), ...stated };
+  const stated = eachText(current, (text) => addSyncStatements(addStatements(text, withoutCarets(source)), source));
+  return before === undefined
+    ? stated
+    : { before: addSyncStatements(addStatements(before, before), before), ...stated };
 }
 
 /** Adds the `os`, `firewall` and versions that `source` lacks to the end of the line `cluster`, where they move nothing above the carets. */
@@ -92,11 +94,24 @@ function addStatements(text: string, source: string): string {
   ];
   const withVersions = versions === "" ? text : text.replace(/(\bversions \{[^}\n]*) \}/, `$1  ${versions} }`);
   if (added.length === 0) return withVersions;
-  return withVersions.replace(/^cluster .*/m, (line) => {
-    if (line.endsWith("{")) return [line, ...added].join("\n  ");
-    const items = added.join("  ");
-    return line.includes("{") ? line.replace(/ \}(?=[^}]*$)/, `  ${items} }`) : `${line} { ${items} }`;
-  });
+  return withVersions.replace(/^cluster .*/m, (line) => appendToLine(line, added));
+}
+
+/** A version, or a system with a package, that either lacks `forceSnapshotSync` or doesn't require it. */
+const needsNoSyncStatement =
+  /\b(?:version|zookeeper) += 3\.(?:4\.|5\.[0-4]\b|8\.[5-9]|9\.[24-9]|10\.)|\bos += (?:debian(?:[789]|1[01])|ubuntu(?:1|2[026]))/;
+
+/** Adds `forceSnapshotSync` to the end of each line that declares an ensemble with servers. */
+function addSyncStatements(text: string, source: string): string {
+  if (source.includes("forceSnapshotSync") || needsNoSyncStatement.test(source)) return text;
+  return text.replaceAll(/^ensemble \S+ on .*/gm, (line) => appendToLine(line, ["forceSnapshotSync = true"]));
+}
+
+/** Adds settings to the block that begins in a line, or creates that block. */
+function appendToLine(line: string, settings: readonly string[]): string {
+  if (line.endsWith("{")) return [line, ...settings].join("\n  ");
+  const items = settings.join("  ");
+  return line.includes("{") ? line.replace(/ \}(?=[^}]*$)/, `  ${items} }`) : `${line} { ${items} }`;
 }
 
 /** The files of an example, each formatted by `block`. A single file has no name. */

@@ -7,13 +7,7 @@ import { isWithin } from "../text/source.ts";
 import { visit } from "../syntax/walk.ts";
 
 /** Codes that an incorrect version can cause. */
-const versionErrors = [
-  "option-deprecated",
-  "option-removed",
-  "option-too-new",
-  "packaging-unsupported",
-  "release-unpackaged",
-];
+const versionErrors = ["option-deprecated", "option-removed", "option-too-new", "packaging-unsupported"];
 
 /**
  * The codes that a missing or incomplete declaration can cause, by keyword. Some codes are followed by a subject, which

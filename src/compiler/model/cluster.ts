@@ -202,7 +202,7 @@ export interface Deployment {
   /** The innermost block that sets the version, if any does. */
   readonly versionLevel?: "override" | "role" | "node" | "cluster" | undefined;
   /** The written version, if the operating system's package runs instead. */
-  readonly ignoredVersion?: Span | undefined;
+  readonly ignoredVersion?: { readonly release: Version; readonly span: Span } | undefined;
   readonly packaging: string;
   readonly packagingOrigin: Origin;
   readonly init: InitTarget;

@@ -61,17 +61,25 @@ export interface DerivationConditions extends VersionRange {
   /** The drawback of the daemon's own default, which `check` reports. Completes "with `OPTION = VALUE`, …". */
   readonly otherwise?: SingleLine;
   /** The value is a workaround. It applies to all members of a role, if the version of any member has one of these defects. */
-  readonly prevents?: NonEmpty<SyncDefect>;
+  readonly prevents?: NonEmpty<PreventedDefect>;
+  /** A defect that damages znodes, and that the workaround makes likely. No help recommends the workaround for its versions. */
+  readonly causes?: SyncDefect;
+  /** The workaround is no safer than its absence, so a role with several members has to set the option (`sync-undecided`). */
+  readonly isAssumed?: boolean;
 }
 
-/** A defect that loses acknowledged writes when a follower syncs with its leader. */
+/** A defect that loses data when a follower syncs with its leader. */
 export interface SyncDefect {
   /** Completes "because of …". */
   readonly name: SingleLine;
   readonly versions: NonEmpty<VersionRange>;
+  readonly sources: Sources;
+}
+
+/** A defect that loses acknowledged writes. */
+export interface PreventedDefect extends SyncDefect {
   /** Each of these conditions prevents the defect. */
   readonly unless: Conditions;
-  readonly sources: Sources;
 }
 
 /**

@@ -16,7 +16,7 @@ export function defaultValue(target: DaemonTarget, option: Option): string | num
   if (!inVersionRange(derivation, option.version) || !isNeededIn([option.version], target, option.name))
     return option.default;
   if (derivation.for === "further-instances") return option.default;
-  if (!("value" in derivation)) return undefined;
+  if (!("value" in derivation) || derivation.isAssumed === true) return undefined;
   return typeof derivation.value === "string" ? derivation.value.replaceAll("{instance}", "") : derivation.value;
 }
 
@@ -32,6 +32,7 @@ export function describeDefault(target: DaemonTarget, name: string, version: Ver
   if (derivation.prevents !== undefined) {
     const defects = derivation.prevents.filter((defect) => version === undefined || hasDefect(version, defect));
     const where = version === undefined ? ` ${versionsWithWorkaround(target, name)}` : "";
+    if (derivation.isAssumed === true) return `none${where}, because neither value is safe (\`sync-undecided\`)`;
     return `${value}${where}, to prevent lost writes from ${formatList(defects.map((defect) => defect.name))}`;
   }
   const named = value.replaceAll("{instance}", "-NAME").replace(/^-NAME/, "NAME");

@@ -170,6 +170,9 @@ options:
       - text: >-
           Only the leader's value counts. After an election, every follower receives all the data, which must take less
           than `initLimit`.
+      - text: >-
+          Before 3.8.5, and in 3.9.0 to 3.9.3, a znode that gets a new ACL during such a sync can become unreadable
+          (ZOOKEEPER-4846). Upgrade instead of enabling this option.
 
   - name: forceSync
     summary: Sync the transaction log to disk before acknowledging a write

@@ -1,15 +1,14 @@
 // version-unpinned: a daemon whose version the cluster file has to state, but doesn't.
 import { groupBy } from "../../../support/group-by.ts";
 import { compareVersions } from "../../catalog/version.ts";
-import { advise, clusterOwner, either, newValue, onEach, type Advice } from "../../diagnostics/advice.ts";
-import { replaceText, type Fix } from "../../diagnostics/code.ts";
+import { advise, clusterOwner, either, newValue, type Advice } from "../../diagnostics/advice.ts";
+import type { Fix } from "../../diagnostics/code.ts";
 import { joinNames } from "../../link/names/collapse-ranges.ts";
 import { membersOf, type Cluster, type Member } from "../../model/cluster.ts";
 import { withRelease } from "../../model/member-settings.ts";
 import { recommendedVersion } from "../../model/recommended-version.ts";
 import { appendItems } from "../../syntax/edits.ts";
 import { productVersions } from "../../targets/facts/product-versions.ts";
-import type { Span } from "../../text/source.ts";
 import { declareCheck } from "../check.ts";
 import { addClusterSetting } from "../fixes.ts";
 import { supportsCgroups } from "../hosts/cgroups-unsupported.ts";
@@ -43,22 +42,10 @@ ensemble main on z[1..3] { packaging = tarball  user = zookeeper }
       const current = adviseCurrent(cluster, use, ofProgram);
       const assumed = advise`\`versions { ${role.target.program} = ${newValue(clusterOwner, ["versions", role.target.program], release)} }\``;
       const fix = pinAssumed(cluster, member, ofProgram);
-      const unsafePackage = `${node.platform.title} packages ${title}, which can lose acknowledged writes and has no setting to prevent that`;
-      if (member.ignoredVersion !== undefined) {
-        // Several ensembles can share the version in the cluster block.
-        const roles = [...new Set(use.members.map((each) => each.role))];
-        const packaged = onEach(roles, (each) => newValue(each, "version", release));
-        yield {
-          span: member.ignoredVersion,
-          message: unsafePackage,
-          label: `${release} would run instead`,
-          help: either([advise`use ${current}`, advise`accept the risk with ${packaged}`], ";\nor "),
-          fix,
-        };
-      } else if (isDeterminedByPackage(use)) {
+      if (isDeterminedByPackage(use)) {
         yield {
           span,
-          message: unsafePackage,
+          message: `${node.platform.title} packages ${title}, which can lose acknowledged writes and has no setting to prevent that`,
           label: "no `version`",
           help: either(
             [
@@ -90,8 +77,9 @@ ensemble main on z[1..3] { packaging = tarball  user = zookeeper }
 });
 
 function isUnpinned(use: VersionInUse): boolean {
-  const { versionOrigin, version, role } = use.member;
-  if (versionOrigin.kind !== "default") return false;
+  const { versionOrigin, ignoredVersion, version, role } = use.member;
+  // `release-unpackaged` reports a version that the package overrides.
+  if (versionOrigin.kind !== "default" || ignoredVersion !== undefined) return false;
   return isDeterminedByPackage(use) ? mustBeNamed(role.target, version) : role.target.requiresVersion;
 }
 
@@ -123,18 +111,13 @@ function adviseCurrent(
 }
 
 /** States the member's version for exactly the members that get it in the same way. Nodes can have different packages. */
-function pinAssumed(
-  cluster: Cluster,
-  { release, role, ignoredVersion }: Member,
-  ofProgram: readonly Member[],
-): Fix | undefined {
-  // These members have the same written version, or none at all.
-  const alike = ofProgram.filter((member) => writtenVersion(member) === ignoredVersion);
-  const members = alike.filter((member) => member.release === release);
-  if (members.length === alike.length) {
-    if (ignoredVersion !== undefined) return replaceText(ignoredVersion, release);
+function pinAssumed(cluster: Cluster, { release, role }: Member, ofProgram: readonly Member[]): Fix | undefined {
+  const unpinned = ofProgram.filter(
+    (member) => member.versionOrigin.kind !== "written" && member.ignoredVersion === undefined,
+  );
+  const members = unpinned.filter((member) => member.release === release);
+  if (members.length === unpinned.length)
     return addClusterSetting(cluster, `${role.target.program} = ${release}`, "versions");
-  }
   const setting = `version = ${release}`;
   const edits = Array.from(
     groupBy(members, ({ role }) => role),
@@ -144,8 +127,4 @@ function pinAssumed(
     },
   );
   return { title: `Add \`${setting}\``, edits };
-}
-
-function writtenVersion({ versionOrigin, ignoredVersion }: Member): Span | undefined {
-  return versionOrigin.kind === "written" ? versionOrigin.span : ignoredVersion;
 }

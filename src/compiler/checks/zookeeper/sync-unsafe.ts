@@ -1,6 +1,6 @@
-// sync-unsafe: an ensemble that lacks the workaround for a defect that loses writes when a follower syncs.
+// sync-unsafe: an ensemble that is exposed to a defect that loses data when a follower syncs.
 //
-// `derived` in ZooKeeper's target has each workaround, with the defects that it `prevents`.
+// `derived` in ZooKeeper's target has each workaround, with the defects that it `prevents`, and the one that it `causes`.
 import { inVersions, versionIntervals } from "../../catalog/availability.ts";
 import { listOf } from "../../catalog/condition.ts";
 import type { Version } from "../../catalog/version.ts";
@@ -25,24 +25,24 @@ export default declareEnsembleCheck({
   code: "sync-unsafe",
   severity: "information",
   existingFiles: { about: "daemon" },
-  title: "ensemble that can lose acknowledged writes",
-  why: `Three defects of ZooKeeper can lose acknowledged writes when a follower syncs with the leader, as it does after every restart and election:
+  title: "ensemble that can lose data",
+  why: `Four defects of ZooKeeper can lose data when a follower syncs with the leader, as it does after every restart and election:
 
-  - A leader that once received a snapshot can have a gap in its transaction log. A follower that syncs from that log skips the transactions in the gap. \`snapshotSizeFactor = -1\` prevents this.
-  - ZOOKEEPER-4785: a follower that crashes during a sync can win the next election, and its followers then discard the writes that it lacks. \`forceSnapshotSync = true\` prevents this.
-  - ZOOKEEPER-4925: a leader can omit the transactions that it received while it synced as a follower. \`forceSnapshotSync = true\` prevents this too.
+  - A leader that once received a snapshot can have a gap in its transaction log. A follower that syncs from that log skips the transactions in the gap. \`snapshotSizeFactor = -1\` prevents this, by sending a snapshot instead.
+  - ZOOKEEPER-4785: a follower that crashes during a sync can win the next election, and its followers then discard the writes that it lacks.
+  - ZOOKEEPER-4925: a leader can omit the transactions that it received while it synced as a follower.
+  - ZOOKEEPER-4846: a znode that gets a new ACL while a follower receives a snapshot can become unreadable. With \`forceSnapshotSync = true\`, which prevents the previous two defects, every rolling restart sends snapshots. With \`snapshotSizeFactor = -1\`, a rolling restart of a busy ensemble does.
 
-mesosc generates these settings for the versions that require them, but \`mesosc import\` keeps the values of the running servers. With the settings, followers receive a snapshot more often, which must take less than \`initLimit\`.
+No setting prevents all of them, so upgrade. ZooKeeper 3.8.5, 3.9.4 and the later versions of both series have only the first defect, for which mesosc generates \`snapshotSizeFactor = -1\`. A snapshot must then take less than \`initLimit\`.
 
-\`snapshotSizeFactor\` requires ZooKeeper 3.5.4, and \`forceSnapshotSync\` 3.5.5, so older versions can only be upgraded. If existing files don't state their version, the notice lists the affected versions; pass \`--as zookeeper=VERSION\` to check yours.`,
+\`mesosc import\` keeps the values of the running servers. If existing files don't state their version, the notice lists the affected versions; pass \`--as zookeeper=VERSION\` to check yours.`,
   bad: `
-ensemble main on m[1..3] { forceSnapshotSync = false }
-                                               ^^^^^ disables the workaround`,
-  good: "ensemble main on m[1..3]",
+ensemble main on m[1..3] { packaging = tarball  version = 3.9.7  snapshotSizeFactor = 0.33 }
+                                                                                      ^^^^ disables the workaround`,
+  good: ["  snapshotSizeFactor = 0.33", ""],
   *checkEnsemble(ensemble, cluster) {
-    // With a single voter, the leader never changes.
+    if (ensemble.members.length < 2) return;
     const voters = ensemble.members.filter(({ observer }) => !observer);
-    if (voters.length < 2) return;
     const files = existingFilesAt(ensemble);
     const versions = files?.possibleVersions() ?? [...new Set(ensemble.members.map(({ version }) => version))];
     const configured = files === undefined ? voters : voters.map((each) => asInFiles(each, files));
@@ -58,34 +58,64 @@ ensemble main on m[1..3] { forceSnapshotSync = false }
   },
 });
 
-/** A defect that would lose writes if this voter were the leader. */
+/** A defect that would lose data if this voter were the leader. */
 interface Exposure {
   readonly defect: SyncDefect;
   readonly voter: Member;
   /** The workaround. */
   readonly option: string;
   readonly value: string;
-  /** False if the voter's version lacks the option. */
-  readonly isAvailable: boolean;
+  /**
+   * The workaround is `missing`, and safe to add; or `unavailable` in the voter's version; or `harmful`, because it would cause
+   * another defect; or it is in effect, and the `cause` of this one.
+   */
+  readonly workaround: "missing" | "unavailable" | "harmful" | "cause";
 }
 
 function findExposures(ensemble: Ensemble, voters: readonly Member[], versions: readonly Version[]): Exposure[] {
   const isVersionKnown = existingFilesAt(ensemble)?.shows("version") !== false;
+  /** The voters, if the version of any server has the defect. Without a known version, they get the newest that has it. */
+  const votersWith = (defect: SyncDefect): readonly Member[] => {
+    const affected = versions.findLast((version) => hasDefect(version, defect));
+    if (affected === undefined) return [];
+    return isVersionKnown ? voters : voters.map((each) => withRelease(each, affected));
+  };
   const exposures: Exposure[] = [];
   for (const [option, derivation] of Object.entries(ensemble.target.derived)) {
     if (typeof derivation !== "object" || !("value" in derivation)) continue;
-    for (const defect of derivation.prevents ?? []) {
-      const affected = versions.findLast((version) => hasDefect(version, defect));
-      if (affected === undefined) continue;
-      for (const each of voters) {
-        const voter = isVersionKnown ? each : withRelease(each, affected);
-        const isAvailable = optionOf(voter, option) !== undefined;
-        if (!isAvailable || listOf(defect.unless).every((condition) => meets(voter, condition) === false))
-          exposures.push({ defect, voter, option, value: String(derivation.value), isAvailable });
+    const { prevents = [], causes } = derivation;
+    const value = String(derivation.value);
+    const harmed = causes === undefined ? [] : votersWith(causes);
+
+    // These defects require a change of the leader, and so a second voter.
+    for (const defect of voters.length < 2 ? [] : prevents) {
+      for (const voter of votersWith(defect)) {
+        if (optionOf(voter, option) === undefined)
+          exposures.push({ defect, voter, option, value, workaround: "unavailable" });
+        else if (listOf(defect.unless).every((condition) => meets(voter, condition) === false))
+          exposures.push({ defect, voter, option, value, workaround: harmed.length > 0 ? "harmful" : "missing" });
       }
+    }
+
+    const conditions = prevents.flatMap(({ unless }) => listOf(unless)).filter((each) => each.option === option);
+    for (const voter of harmed) {
+      if (
+        causes !== undefined &&
+        optionOf(voter, option) !== undefined &&
+        conditions.some((condition) => meets(voter, condition) === true)
+      )
+        exposures.push({ defect: causes, voter, option, value, workaround: "cause" });
     }
   }
   return exposures;
+}
+
+function requiresUpgrade({ workaround }: Exposure): boolean {
+  return workaround !== "missing";
+}
+
+function isDamage({ workaround }: Exposure): boolean {
+  return workaround === "cause";
 }
 
 /** The cluster file that is imported from existing files also gets mesosc's defaults, which those files may lack. */
@@ -101,13 +131,22 @@ function defectsOf(exposures: readonly Exposure[]): readonly SyncDefect[] {
 function describeExposures(ensemble: Ensemble, exposures: readonly Exposure[], versions: readonly Version[]): string {
   const { title } = ensemble.target;
   const subject = versions.length === 1 ? `${title} ${versions.join()}` : `some ${title} versions`;
-  const causes = formatList(defectsOf(exposures).map(({ name }) => name));
-  const problem = `${subject} can lose acknowledged writes because of ${causes}`;
-  if (!exposures.every(({ isAvailable }) => isAvailable)) return problem;
+  const causesOf = (some: readonly Exposure[]): string => formatList(defectsOf(some).map(({ name }) => name));
   // The help says where existing files take the settings, such as in `ZOO_CFG_EXTRA`.
   const equals = existingFilesAt(ensemble) === undefined ? " = " : "=";
-  const workarounds = new Set(exposures.map(({ option, value }) => `\`${option}${equals}${value}\``));
-  return `without ${formatList([...workarounds])}, ${problem}`;
+  const spelled = ({ option, value }: Exposure): string => `\`${option}${equals}${value}\``;
+
+  const losses = exposures.filter((each) => !isDamage(each));
+  const loss = `lose acknowledged writes because of ${causesOf(losses)}`;
+  if (!exposures.some(requiresUpgrade))
+    return `without ${formatList([...new Set(losses.map(spelled))])}, ${subject} can ${loss}`;
+  // Of two workarounds that send snapshots, the later one sends more.
+  const cause = exposures.findLast(isDamage);
+  if (cause === undefined) return `${subject} can ${loss}`;
+  const damage = `make a znode unreadable if it gets a new ACL while a follower syncs, as in a rolling restart (${cause.defect.name})`;
+  return losses.length === 0
+    ? `with ${spelled(cause)}, ${subject} can ${damage}`
+    : `${subject} can ${loss}, and ${damage}`;
 }
 
 /** Such as `affected versions: ZOOKEEPER-4785 in 3.9.0 to 3.9.1; ZOOKEEPER-4925 in 3.9.3`. */
@@ -119,15 +158,17 @@ function listAffected({ target }: Ensemble, exposures: readonly Exposure[], vers
   return `affected versions: ${lists.join("; ")}`;
 }
 
-const noWorkaround = "this version has no setting that prevents it";
+const noSafeSetting = "no setting makes this version safe";
 
 function inClusterFile(cluster: Cluster, ensemble: Ensemble, exposures: readonly Exposure[], found: Finding): Finding {
   const overrides = firstOfEach(
-    exposures.flatMap(({ voter, option }) => voter.unsetOptions.get(option) ?? voter.settings.get(option) ?? []),
+    exposures
+      .flatMap(({ voter, option }) => voter.unsetOptions.get(option) ?? voter.settings.get(option) ?? [])
+      .filter(({ keySpan }) => keySpan !== undefined),
     ({ valueSpan }) => valueSpan,
   );
   const removals = [...new Set(overrides.map(({ option }) => option.name))].map((name) => removal(ensemble, name));
-  const outdated = exposures.find(({ isAvailable }) => !isAvailable)?.voter;
+  const outdated = exposures.find(requiresUpgrade)?.voter;
   if (outdated === undefined) {
     const edits = overrides.flatMap((setting) => removeSetting(setting)?.edits ?? []);
     return {
@@ -139,33 +180,38 @@ function inClusterFile(cluster: Cluster, ensemble: Ensemble, exposures: readonly
     };
   }
   const upgrade = versionAdvice(cluster, [outdated, ...ensemble.members], newestVersion(outdated));
-  return {
-    ...found,
-    span: outdated.versionOrigin.kind === "written" ? outdated.versionOrigin.span : found.span,
-    rank: "version",
-    brief: { subject: `${ensemble.target.title} ${outdated.release}`, remark: "can lose acknowledged writes" },
-    label: noWorkaround,
-    help: together([advise`upgrade to ${upgrade}`, ...removals]),
-  };
+  const help = together([advise`upgrade to ${upgrade}`, ...removals], ", and ");
+  const version = outdated.versionOrigin.kind === "written" ? outdated.versionOrigin.span : found.span;
+  if (!exposures.some(({ workaround }) => workaround === "unavailable"))
+    return { ...found, span: overrides.at(-1)?.valueSpan ?? version, label: noSafeSetting, help };
+  const brief = { subject: `${ensemble.target.title} ${outdated.release}`, remark: "can lose acknowledged writes" };
+  return { ...found, span: version, rank: "version", brief, label: noSafeSetting, help };
 }
 
 function inExistingFiles(files: ExistingFiles, first: Member, exposures: readonly Exposure[], found: Finding): Finding {
-  const { role } = first;
-  const outdated = exposures.find(({ isAvailable }) => !isAvailable);
-  if (outdated !== undefined) {
-    const hasOption = (version: Version): boolean =>
-      optionOf(withRelease(first, version), outdated.option) !== undefined;
-    const help = upgradeOfExisting(files, outdated.voter, newestVersion(first), hasOption);
-    return { ...found, label: found.label ?? noWorkaround, help };
+  const outdated = exposures.find(requiresUpgrade);
+  if (outdated === undefined) {
+    const missing = firstOfEach(exposures, ({ option }) => option);
+    const help = together(
+      missing.map(({ option, value }) =>
+        describedAs(files.instruction(option, value), [assignment(first.role, option, value)]),
+      ),
+    );
+    const options = missing.map(({ option }) => option);
+    return unlessSetByJvm(first, { ...found, help }, options);
   }
-  const missing = firstOfEach(exposures, ({ option }) => option);
-  const help = together(
-    missing.map(({ option, value }) =>
-      describedAs(files.instruction(option, value), [assignment(role, option, value)]),
-    ),
-  );
-  const options = missing.map(({ option }) => option);
-  return unlessSetByJvm(first, { ...found, help }, options);
+
+  const newest = newestVersion(first);
+  const isFixedIn = (version: Version): boolean =>
+    exposures.every(({ defect }) => !hasDefect(version, defect) || hasDefect(newest, defect));
+  const upgrade = upgradeOfExisting(files, outdated.voter, newest, isFixedIn);
+  // The order matters, because the workaround is only safe after the upgrade. So this is no advice that an editor could apply.
+  const remaining = exposures.find(({ defect }) => hasDefect(newest, defect));
+  const help =
+    remaining === undefined
+      ? upgrade
+      : `${upgrade}, and only then ${files.instruction(remaining.option, remaining.value)}`;
+  return { ...found, label: found.label ?? noSafeSetting, help };
 }
 
 function newestVersion({ role: { target }, version }: Member): Version {

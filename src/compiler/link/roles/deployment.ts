@@ -6,14 +6,13 @@
 import { notInEnum, wrongType } from "../../catalog/codes.ts";
 import { rejectValue } from "../../catalog/types/text.ts";
 import { plainText, type Datum } from "../../catalog/datum.ts";
-import { compareVersions, entryForVersion, inVersionRange, seriesOf, type Version } from "../../catalog/version.ts";
+import { entryForVersion, inVersionRange, seriesOf, type Version } from "../../catalog/version.ts";
 import {
   advise,
   assignment,
   assignments,
   clusterOwner,
   either,
-  newValue,
   removal,
   type Advice,
   type Owner,
@@ -24,7 +23,7 @@ import { didYouMean } from "../../diagnostics/wording.ts";
 import type { Deployment, Origin } from "../../model/cluster.ts";
 import type { LayoutFacts, Platform, DaemonTarget } from "../../targets/target.ts";
 import { isWithin, type Span } from "../../text/source.ts";
-import { initUnsupported, packagingUnsupported, prefixUnused, releaseUnpackaged } from "../codes.ts";
+import { initUnsupported, packagingUnsupported, prefixUnused } from "../codes.ts";
 import type { LinkContext } from "../context.ts";
 import { acceptPlatform, reportUnknownOs } from "../nodes/cluster-block.ts";
 import { viewOf, type NodeDraft } from "../nodes/nodes.ts";
@@ -93,7 +92,6 @@ function readDeployment(service: Service): Deployment {
   const chosen = versionOf(service);
   const packaging = packagingOf(service, dataVersion(service.target, chosen.value));
   const version = packagedVersion(chosen, packaging.value, service);
-  checkBundled(version, packaging, service);
   const init = initOf(service);
   const user = plainSetting("user", service);
   return {
@@ -101,7 +99,10 @@ function readDeployment(service: Service): Deployment {
     version: dataVersion(service.target, version.value),
     versionOrigin: version.origin,
     versionLevel: chosen.level,
-    ignoredVersion: chosen.origin.kind === "written" && version !== chosen ? chosen.origin.span : undefined,
+    ignoredVersion:
+      chosen.origin.kind === "written" && version !== chosen
+        ? { release: chosen.value, span: chosen.origin.span }
+        : undefined,
     packaging: packaging.value,
     packagingOrigin: packaging.origin,
     ...init,
@@ -171,8 +172,11 @@ function versionOf(service: Service): Found<Version> & Pick<ExplicitValue, "leve
   const { value, origin, entry } = found;
   // `known` is the value itself, an older version if the value is newer than the data, or undefined if it is invalid.
   const known = knownVersion(target, value);
-  const product = known === value ? undefined : asProductVersion(value, service);
-  // With `packaging = confluent`, 7.6.1 passes for a future ZooKeeper. `checkBundled` reports that it is Confluent's version.
+  const product =
+    known === value
+      ? undefined
+      : asProductVersion(value, explicitValue("packaging", service)?.value ?? "", service.owner, target);
+  // With `packaging = confluent`, 7.6.1 passes for a future ZooKeeper. `release-unpackaged` reports that it is Confluent's version.
   if (known !== undefined && product !== undefined) return found;
   if (acceptVersion(target, value, entry.value.span, context.report)) return found;
   const key = entry.area === "versions" ? entry.key : `version of ${target.title}`;
@@ -183,7 +187,7 @@ function versionOf(service: Service): Found<Version> & Pick<ExplicitValue, "leve
     return { value: product.release, origin };
   }
   context.report(withPackagedVersion(error, data.nearest, entry, service));
-  // The user didn't write the replacement, so it gets no warning that it isn't packaged.
+  // The user didn't write the replacement, so it gets no error that it isn't packaged.
   const how = "the closest known version";
   return { value: data.nearest ?? target.defaultRelease, origin: { kind: "derived", how, from: [] } };
 }
@@ -218,9 +222,12 @@ function withPackagedVersion(
 }
 
 /** Reads a version as that of the product that bundles the daemon, such as Confluent Platform 7.6.1, if it can be one. */
-function asProductVersion(version: string, service: Service): { release: Version; help: Advice } | undefined {
-  const { owner, target } = service;
-  const packaging = explicitValue("packaging", service)?.value ?? "";
+export function asProductVersion(
+  version: string,
+  packaging: string,
+  owner: Owner,
+  target: DaemonTarget,
+): { release: Version; help: Advice } | undefined {
   const layouts = Object.hasOwn(target.packagings, packaging) ? (target.packagings[packaging] ?? []) : [];
   const versions = layouts.map((layout) => productVersions(target, layout)).find((each) => each !== undefined) ?? [];
   // ZooKeeper has versions 3.x too, so 3.9.2 needs a Confluent 3.9 to match. For 7.6.1, any Confluent 7 is enough.
@@ -263,26 +270,13 @@ function packagingOf(service: Service, version: Version): Found<string> {
 
 /** With the operating system's own package, the version is fixed by the platform. */
 function packagedVersion(chosen: Found<Version>, packaging: string, service: Service): Found<Version> {
-  const { owner, target, node, context } = service;
-  const { platform } = node.node;
+  const { platform } = service.node.node;
   const version = versionOfPackage(packaging, service);
   if (version === undefined || chosen.value === version) return chosen;
   // A "derived" version is from --as, whose purpose is to check the file against a different version, or it replaces an invalid
   // one, which was already reported.
   if (chosen.origin.kind === "derived") return chosen;
-  if (chosen.origin.kind === "written") {
-    if (mayBeInstalled(chosen.value, service)) return chosen;
-    const install = adviseInstalling(chosen.value, packaging, service);
-    const usePackage = advise`use ${newValue(owner, "version", version)}`;
-    // An older package may lack what the user chose the version for, or be past its end of life.
-    const isOlder = compareVersions(version, chosen.value) < 0;
-    const words = {
-      message: `${platform.name} does not package ${target.title} ${chosen.value}, so ${version} will run instead`,
-      label: `${platform.name} provides ${version}`,
-      help: either(isOlder ? [install, usePackage] : [usePackage, install]),
-    };
-    context.report(diagnose(releaseUnpackaged, chosen.origin.span, words));
-  }
+  if (chosen.origin.kind === "written" && mayBeInstalled(chosen.value, service)) return chosen;
   return { value: version, origin: { kind: "default", how: `the version that ${platform.title} packages` } };
 }
 
@@ -326,25 +320,6 @@ function hasOwnSource(version: Version, { settings, node, context: { resolver } 
   const names = (datum?.kind === "list" ? datum.items : datum === undefined ? [] : [datum]).map(plainText);
   // `zookeeper/bookworm-backports` selects a suite, whose version is unknown.
   return entries?.has("command") === true || names.some((name = "") => name.includes(version) || name.includes("/"));
-}
-
-/** A daemon that comes with another product exists only in the versions that the product bundles. */
-function checkBundled({ value, origin }: Found<Version>, packaging: Found<string>, service: Service): void {
-  const { target, context } = service;
-  // `version-unpinned` reports a missing version.
-  if (origin.kind !== "written") return;
-  const layout = target.packagings[packaging.value]?.find((each) => inVersionRange(each, dataVersion(target, value)));
-  const bundled = layout === undefined ? undefined : productVersions(target, layout)?.map(({ release }) => release);
-  if (bundled === undefined || bundled.includes(value)) return;
-  const versions = [...new Set(bundled)].sort(compareVersions);
-  const words = {
-    message: `no known version of ${packaging.value} includes ${target.title} ${value}`,
-    label: `not available with \`packaging = ${packaging.value}\``,
-  };
-  const help =
-    asProductVersion(value, service)?.help ??
-    `use the version of the installed ${target.program}-*.jar; known versions are ${versions.join(", ")}`;
-  context.report(diagnose(releaseUnpackaged, origin.span, { ...words, help }));
 }
 
 function supportsPlatform({ families }: LayoutFacts, { family }: Platform): boolean {

@@ -78,7 +78,7 @@ function editsIn(holder: Holder, changes: readonly Change[]): readonly Edit[] | 
       added.push(`${section} { ${same.map(({ key, value }) => `${key} = ${value}`).join("  ")} }`);
       continue;
     }
-    const own = item?.kind === "section" ? editsIn(item, inner) : undefined;
+    const own = item?.kind === "section" || item?.kind === "narrowing" ? editsIn(item, inner) : undefined;
     if (own === undefined) return undefined;
     edits.push(...own);
   }

@@ -109,7 +109,7 @@ function printSuggestions({ diagnostics }: ImportResult): readonly string[] {
   const count = diagnostics.filter(({ code }) => code.code === defaultRecommended.code).length;
   const lines = count === 0 ? [] : [`\`mesosc check\` suggests a safer default for ${pluralize(count, "setting")}`];
   if (diagnostics.some(({ code }) => code.code === syncUnsafe.code))
-    lines.push("the ensemble can lose acknowledged writes; `mesosc explain sync-unsafe` describes how to prevent that");
+    lines.push("the ensemble can lose data; `mesosc explain sync-unsafe` describes how to prevent that");
   return lines;
 }
 
