@@ -16,6 +16,12 @@ export function replacementsOf({ derived }: DaemonTarget, name: string): readonl
   return typeof derivation === "object" ? (derivation.unless ?? []) : [];
 }
 
+/** Whether the derived value is no default, but only what mesosc assumes until the cluster file sets the option. */
+export function isAssumed({ derived }: DaemonTarget, name: string): boolean {
+  const derivation = derived[name];
+  return typeof derivation === "object" && derivation.isAssumed === true;
+}
+
 export function hasDefect(version: Version, { versions }: SyncDefect): boolean {
   return versions.some((range) => inVersionRange(range, version));
 }

@@ -14,7 +14,7 @@ import { Secret } from "../../../support/secret.ts";
 import { mentionsPassword } from "../../../support/plain-passwords.ts";
 import { resolveOption, type ResolvedOption } from "../../hosts/resolve-option.ts";
 import { givenValue } from "../../hosts/daemon-record.ts";
-import { replacementsOf } from "../../../compiler/targets/defaults.ts";
+import { isAssumed, replacementsOf } from "../../../compiler/targets/defaults.ts";
 import { withoutPort } from "../nodes/host-names.ts";
 import type { ImportedDaemon } from "../nodes/imported-node.ts";
 import type { ExtractedFiles } from "./extracted-files.ts";
@@ -93,6 +93,7 @@ function convertOption(
 function isRedundant(option: Option, configured: RecordValue, member: Member, hostName: HostName): boolean {
   const draftValue = optionValue(member, option.name);
   if (draftValue === undefined || hasUnsafeDefault(option.facts, member)) return false;
+  if (isAssumed(member.role.target, option.name)) return false;
   return isSameValue(configured, withHosts(draftValue, hostName)) === true && !disablesDerivation(option, member);
 }
 
