@@ -47,7 +47,7 @@ async function freshClone(run: Scenario, ignored: string): Promise<Checkout> {
 
 async function rotateAndRenew(run: Scenario, clone: Checkout): Promise<void> {
   // The scenario's own workload also saw the time before the first rollout.
-  const workload = startWorkload(run.lab, run.servers, setup.password);
+  const workload = startWorkload(run.lab, run.servers, setup);
   assert.include((await clone.rollOut(file)).output, "Client app must change");
   updateClient(run, clone);
   await outputOf(clone, driver.resume("--set clients_updated=app"));

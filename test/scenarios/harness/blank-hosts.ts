@@ -1,15 +1,14 @@
 // Hosts without Java or ZooKeeper, their package repository, and a mirror of tarballs. Both servers run inside the lab.
-import { basename, dirname } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { assert } from "vitest";
-import { compareVersions } from "../../../src/compiler/catalog/version.ts";
 import type { Node } from "../../e2e/boot/node.ts";
-import { installZooKeeperTarball } from "../../e2e/boot/zookeeper-tarball.ts";
-import { installed, maven } from "../../integration/compiler/clients/products.ts";
+import { installed } from "../../integration/compiler/clients/products.ts";
 import { assertSucceeded } from "./assertions.ts";
 import { controllerAddress } from "./cluster-files.ts";
 import type { Environment } from "./environment.ts";
 import { shell, waitFor } from "./hosts.ts";
 import { startInLab } from "./scripts.ts";
+import { unpackTarball } from "./tarballs.ts";
 
 export const mirror = "http://127.0.0.1:8080";
 
@@ -53,22 +52,13 @@ export async function removeSoftware(host: Node): Promise<void> {
   assert.isEmpty(await shell(host, "type -P java nft openssl || id zookeeper || true"));
 }
 
-/** Builds each tarball from the JARs in Maven Central and the start scripts in Debian's package. */
 export async function serveTarballs(environment: Environment, versions: readonly string[]): Promise<void> {
   const { checkout } = environment;
   for (const version of versions) {
-    // Maven doesn't find the metrics provider of the newest versions.
-    const properties = `-Dzookeeper=${version} -Dprovider=3.9.4`;
-    const server = installed("zookeeper-metrics", `${maven} ${properties}`, "zookeeper-metrics.pom.xml");
-    const libraries = installed("zookeeper-tarball", `${maven} -DexcludeTransitive`, "zookeeper-tarball.pom.xml");
-    const netty = compareVersions(version, "3.10.0") < 0 ? libraries : installed("netty", maven, "netty.pom.xml");
-    assert(server !== undefined && libraries !== undefined && netty !== undefined, "the JARs can't be downloaded");
     const home = `apache-zookeeper-${version}-bin`;
     const file = `mirror/zookeeper-${version}/${home}.tar.gz`;
-    installZooKeeperTarball(checkout.folder, home);
-    const script = `set -e; rm ${home}/{,lib/}*.jar; cp "${server}"/*.jar "${libraries}"/*.jar ${home}/lib
-cp "${netty}"/*.jar ${home}/lib
-mkdir -p ${dirname(file)}; tar -czhf ${file} ${home}; sha512sum ${file} >${file}.sha512`;
+    unpackTarball(join(checkout.folder, home), version);
+    const script = `mkdir -p ${dirname(file)} && tar -czhf ${file} ${home} && sha512sum ${file} >${file}.sha512`;
     assertSucceeded(await checkout.run(script), "tar");
   }
   await serve(environment, "127.0.0.1", `${checkout.folder}/mirror`);

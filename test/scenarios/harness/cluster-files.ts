@@ -14,7 +14,25 @@ export const addresses = {
 
 export type HostName = keyof typeof addresses;
 
+/** Every host has this tarball, beside Debian's package. It isn't in the default place, where scenarios install their own. */
+export const labTarball = { version: "3.9.7", prefix: "/opt/zookeeper" };
+
+/** The settings that select each of the two installations. */
+export const installations = {
+  tarball: `packaging = tarball  version = ${labTarball.version}  prefix = "${labTarball.prefix}"`,
+  debian: "forceSnapshotSync = true",
+};
+
+function installationNamed(name = "tarball"): keyof typeof installations {
+  if (name === "tarball" || name === "debian") return name;
+  throw new Error(`ZOOKEEPER=${name}: use tarball or debian`);
+}
+
+export const defaultInstallation = installationNamed(process.env["ZOOKEEPER"]);
+
 export interface ClusterOptions {
+  /** The settings that select ZooKeeper's packaging and version. */
+  readonly installation?: string;
   readonly nodes?: string;
   readonly voters?: string;
   readonly settings?: string;
@@ -36,9 +54,11 @@ export const nodesByName = [1, 2, 3].map((id) => `node z${id} at "z${id}.lab.tes
 /** By default, three servers. */
 export function clusterFile(options: ClusterOptions = {}): string {
   const { nodes = nodeRange("1..3"), voters = "z*", settings = "", jvm = "" } = options;
+  const { installation = installations[defaultInstallation] } = options;
   return `cluster c { os = debian12  firewall = none }
 ${nodes}
 ensemble main on ${voters} {
+  ${installation}
   jvm { heap = 64MB  ${jvm} }
   service { restart_delay = 2s }
   ${settings}

@@ -9,7 +9,8 @@ import { serveSsh } from "../../e2e/boot/ssh.ts";
 import { withSysvinit } from "../../e2e/boot/sysvinit.ts";
 import { blankTrees, type Trees } from "../../e2e/boot/trees.ts";
 import { openCheckout, type Checkout, type Controller } from "./checkout.ts";
-import { addresses, controllerAddress, type HostName } from "./cluster-files.ts";
+import { addresses, controllerAddress, labTarball, type HostName } from "./cluster-files.ts";
+import { unpackTarball } from "./tarballs.ts";
 
 export interface Environment extends Controller {
   /** All hosts, including those that are off. */
@@ -47,6 +48,8 @@ export async function openEnvironment(
   const lab = await openLab(controllerAddress);
   const blank = { ...blankTrees(lab, Object.keys(addresses)), ...system };
   const trees = sysvinit === undefined ? blank : withSysvinit(blank, Object.keys(addresses), sysvinit);
+  if (snapshot === undefined)
+    for (const name of Object.keys(addresses)) unpackTarball(join(trees.folder, name, labTarball.prefix), labTarball.version);
   await install?.(trees.folder, Object.keys(addresses).slice(0, hostCount));
   const hosts = await makeNodes(lab, trees, addresses);
   // Every scenario uses the same path, so that a restored checkout hasn't moved.

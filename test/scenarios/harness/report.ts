@@ -28,8 +28,9 @@ export function createLog(name: string): string {
 /** Reports a ZooKeeper scenario. */
 export function report({ measurements, ...outcome }: Row): void {
   appendRow("results.md", outcome, {
-    "writes lost":
-      measurements === undefined ? "" : `${measurements.lost ?? "unknown"} of ${measurements.acknowledged}`,
+    "acknowledged writes": String(measurements?.acknowledged ?? ""),
+    "servers read": String(measurements?.copies ?? ""),
+    "lost or damaged znodes": measurements === undefined ? "" : String(measurements.lost ?? "unknown"),
     "longest outage": measurements === undefined ? "" : `${measurements.outageSeconds.toFixed(1)} s`,
   });
 }

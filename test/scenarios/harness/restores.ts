@@ -1,15 +1,16 @@
 // Takes backups on booted hosts, restores them with `mesosc restore`, and checks which writes the servers have then.
 import { copyFileSync, existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import { assert } from "vitest";
+import { assert, expect } from "vitest";
 import { scaledSeconds } from "../../helpers/timeouts.ts";
 import type { Node } from "../../e2e/boot/node.ts";
 import { assertSucceeded, assertUntouched, isServing } from "./assertions.ts";
 import type { Job } from "./checkout.ts";
-import { clusterFile, nodeRange, positionalIds } from "./cluster-files.ts";
+import { clusterFile, nodeRange, positionalIds, type ClusterOptions } from "./cluster-files.ts";
 import { driver } from "./driver.ts";
 import type { Environment } from "./environment.ts";
 import { pids, shell, within } from "./hosts.ts";
+import { report } from "./report.ts";
 import { readTrees, type Workload } from "./workload.ts";
 
 export interface Run extends Environment {
@@ -28,13 +29,14 @@ export interface Backup {
 const backupDirectory = "/srv/backup";
 
 /** The cluster file for consecutive hosts. The servers take a snapshot every few seconds. */
-export function withBackups(servers: readonly Node[]): string {
+export function withBackups(servers: readonly Node[], options: ClusterOptions = {}): string {
   const ids = servers.map(({ name }) => name.slice(1));
   const stated = ids[0] === "1" ? "" : positionalIds(servers.map(({ name }) => name));
   const backup = `backup { to = "${backupDirectory}"  every = 24h }`;
   return clusterFile({
+    ...options,
     nodes: nodeRange(`${ids[0]}..${ids.at(-1)}`),
-    settings: `${stated}  snapCount = 100  dataLogDir = "/srv/txlog"  ${backup}`,
+    settings: `${stated}  snapCount = 600  dataLogDir = "/srv/txlog"  ${backup}`,
   });
 }
 
@@ -82,7 +84,10 @@ export function restoreProgress(host: Node): string {
   return existsSync(file) ? readFileSync(file, "utf8").trim() : "";
 }
 
-/** Checks that each server has the backup's writes and those in `kept`, has none of the later ones, and accepts new ones. */
+/**
+ * Checks that each server has the backup's writes and those in `kept`, has none of the later ones, and accepts new ones.
+ * It ends with the workload's check of values and ACLs, which restarts all servers.
+ */
 export async function assertRestored(
   run: Run,
   servers: readonly Node[],
@@ -99,6 +104,12 @@ export async function assertRestored(
     const remaining = later.filter((name) => tree.has(name));
     assert.isEmpty(remaining, "writes from after the backup are still there");
   }
+  run.workload.expectRestore();
+  const measurements = await run.workload.check(servers);
+  const failure = measurements.firstFault === undefined ? undefined : new Error(measurements.firstFault);
+  report({ name: expect.getState().currentTestName ?? "a restore", failure, rollouts: [], measurements });
+  assert.isUndefined(measurements.firstFault);
+  assert.equal(measurements.copies, servers.length, "a server can't be read");
 }
 
 /** Checks that `plan` is empty, and that an ordinary rollout changes nothing. */

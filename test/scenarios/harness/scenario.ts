@@ -6,10 +6,10 @@ import { assertSucceeded, untilServing } from "./assertions.ts";
 import { clusterFile } from "./cluster-files.ts";
 import { openEnvironment, type Environment } from "./environment.ts";
 import { createLog, report } from "./report.ts";
-import { startWorkload, type Measurements, type Workload } from "./workload.ts";
+import { startWorkload, type Measurements, type Workload, type WorkloadOptions } from "./workload.ts";
 import { lacks, rollouts, type Need } from "../../helpers/needs.ts";
 
-export interface Setup {
+export interface Setup extends WorkloadOptions {
   /** How many hosts are booted; three by default. */
   readonly hosts?: number;
   /** How many of them run a server in the baseline; three by default. */
@@ -18,8 +18,6 @@ export interface Setup {
   readonly baseline?: string | false;
   /** Runs on blank hosts, before the baseline is rolled out. */
   readonly prepare?: (environment: Environment) => Promise<void> | void;
-  /** The password of the user `writer`, if clients must authenticate. */
-  readonly password?: string;
   /** Whether ZooKeeper itself can lose writes in this scenario. The loss is then reported, but is no failure. */
   readonly mayLoseWrites?: boolean;
   /** The programs that the scenario requires, in addition to those of a rollout. */
@@ -38,26 +36,29 @@ export interface Scenario extends Environment {
 const snapshots = new Map<string, string>();
 
 export function scenario(name: string, setup: Setup, body: (scenario: Scenario) => Promise<void>): void {
-  it.skipIf(lacks(...rollouts, ...(setup.needs ?? [])))(name, async ({ onTestFinished }) => {
+  it.skipIf(lacks(...rollouts, "mvn", ...(setup.needs ?? [])))(name, async ({ onTestFinished }) => {
     onTestFinished(closeLabs);
     const running = await begin(setup, createLog(name));
     let failure = await body(running).catch((error: unknown) => error);
-    const measurements = await running.workload.finish(running.verified);
-    failure ??= dataLoss(measurements, setup);
+    const measurements = await running.workload.finish(running.verified).catch((error: unknown) => {
+      failure ??= error;
+      return undefined;
+    });
+    failure ??= measurements && dataLoss(measurements, setup);
     report({ name, failure, rollouts: running.rollouts, measurements });
     if (failure instanceof Error) throw failure;
     expect(failure).toBeUndefined();
   });
 }
 
-function dataLoss({ lost, acknowledged }: Measurements, { mayLoseWrites = false }: Setup): Error | undefined {
+function dataLoss({ lost, acknowledged, firstFault }: Measurements, { mayLoseWrites = false }: Setup): Error | undefined {
   if (lost === undefined) return new Error("no server serves clients");
   if (acknowledged === 0) return new Error("no write was acknowledged");
-  return lost > 0 && !mayLoseWrites ? new Error("acknowledged writes were lost") : undefined;
+  return lost > 0 && !mayLoseWrites ? new Error(`acknowledged writes were lost, such as ${firstFault}`) : undefined;
 }
 
 async function begin(setup: Setup, log: string): Promise<Scenario> {
-  const { hosts = 3, servers: serverCount = 3, baseline = clusterFile(), prepare, password } = setup;
+  const { hosts = 3, servers: serverCount = 3, baseline = clusterFile(), prepare } = setup;
   const isShared = baseline !== false && prepare === undefined;
   const snapshot = isShared ? snapshots.get(baseline) : undefined;
   const environment = await openEnvironment(hosts, log, { snapshot });
@@ -69,7 +70,7 @@ async function begin(setup: Setup, log: string): Promise<Scenario> {
   }
   const isRunning = baseline !== false || prepare !== undefined;
   if (isRunning) await untilServing(environment, servers);
-  const workload = startWorkload(environment.lab, servers, password);
+  const workload = startWorkload(environment.lab, servers, setup);
   if (isRunning) await workload.writes(15);
   return { ...environment, servers, workload, verified: [...servers] };
 }

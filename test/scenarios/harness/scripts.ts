@@ -11,6 +11,7 @@ import { isRunning } from "../../e2e/boot/run-in-background.ts";
 export function scriptCommand(
   name:
     | "write"
+    | "inspect"
     | "list"
     | "values"
     | "tree"

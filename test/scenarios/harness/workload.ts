@@ -1,33 +1,54 @@
-// A client that writes continuously, and the measurements taken while it runs.
+// A client that writes continuously, the measurements taken while it runs, and the check of the servers' data.
+import { once } from "node:events";
 import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { Readable } from "node:stream";
 import type { Lab } from "../../e2e/boot/lab.ts";
 import type { Node } from "../../e2e/boot/node.ts";
-import { isListening, waitFor, within } from "./hosts.ts";
+import type { Copy } from "../scripts/inspect.ts";
+import type { Event } from "../scripts/write.ts";
+import { defaultInstallation } from "./cluster-files.ts";
+import { createHistory, type Faults, type History } from "./history.ts";
+import { isListening, shell, waitFor, within } from "./hosts.ts";
 import { killGroup, scriptCommand, startInLab } from "./scripts.ts";
 
 export interface Measurements {
+  /** The number of acknowledged requests. */
   readonly acknowledged: number;
-  /** Acknowledged writes that are missing on at least one serving host; undefined if no host serves. */
+  /** The number of servers that were read. Those that serve no clients are skipped. */
+  readonly copies: number;
+  /** The number of znodes that are missing, unreadable or wrong on at least one server; undefined if none was read. */
   readonly lost: number | undefined;
+  /** Describes the first of those znodes. */
+  readonly firstFault: string | undefined;
   /** The longest time between two acknowledged writes, or since the last one. */
   readonly outageSeconds: number;
 }
 
 export interface Workload {
-  /** Resolves after this many further writes. */
+  /** Resolves after this many further rounds of writes. */
   writes(count: number): Promise<void>;
-  /** The names of the znodes that have been created so far, oldest first. */
+  /** The children of the root that have been created so far, oldest first. Each round ends with one. */
   acknowledged(): readonly string[];
   outageSeconds(): number;
   /** The smallest number of servers that were running at the same time. */
   fewestRunning(): number;
   /** Includes a new server in that number. */
   count(host: Node): void;
-  /** Stops writing, and reads the data back from these hosts. */
+  /** From now on, the check accepts that the newest writes of a session were discarded. */
+  expectRestore(): void;
+  /** Pauses the client, reads these servers, stops and starts all of them, and reads them again. */
+  check(hosts: readonly Node[]): Promise<Measurements>;
+  /** Like `check`, but the client ends. */
   finish(hosts: readonly Node[]): Promise<Measurements>;
+}
+
+export interface WorkloadOptions {
+  /** The password of the user `writer`, if clients must authenticate. */
+  readonly password?: string | undefined;
+  /** New ACLs damage znodes on the versions that have ZOOKEEPER-4846, such as Debian's. */
+  readonly acls?: "new" | "shared" | undefined;
 }
 
 const tlsFile = "client-tls.json";
@@ -49,42 +70,106 @@ export async function readTrees(lab: Lab, hosts: readonly Node[], password = "")
   return (JSON.parse(stdout) as string[][]).map((names) => new Set(names));
 }
 
-export function startWorkload(lab: Lab, servers: readonly Node[], password = ""): Workload {
-  const writer = startInLab(lab, [...scriptCommand("write"), password, ...endpoints(lab, servers)]);
-  const acknowledged: string[] = [];
+export function startWorkload(lab: Lab, servers: readonly Node[], options: WorkloadOptions = {}): Workload {
+  const { password = "", acls = defaultInstallation === "debian" ? "shared" : "new" } = options;
+  const history = createHistory();
+  let wasRestored = false;
   let lastWrite: number | undefined;
   let longestGap = 0;
+  const outageSeconds = (): number => Math.max(longestGap, Date.now() - (lastWrite ?? Date.now())) / 1000;
   const counted = [...servers];
   let fewest = servers.length;
-  createInterface(writer.stdout ?? Readable.from([])).on("line", (line) => {
-    const [name = "", time] = line.split(" ");
-    acknowledged.push(name);
-    longestGap = Math.max(longestGap, Number(time) - (lastWrite ?? Number(time)));
-    lastWrite = Number(time);
-  });
-  const sampler = setInterval(() => (fewest = Math.min(fewest, counted.filter(isListening).length)), 200).unref();
-  const outageSeconds = (): number => Math.max(longestGap, Date.now() - (lastWrite ?? Date.now())) / 1000;
+
+  /** Returns the function that stops the client and the measurements. */
+  function start(): () => Promise<void> {
+    const writer = startInLab(lab, [...scriptCommand("write"), acls, password, ...endpoints(lab, servers)]);
+    const lines = createInterface(writer.stdout ?? Readable.from([])).on("line", (line) => {
+      const event = JSON.parse(line) as Event;
+      history.record(event);
+      if (event.kind !== "acknowledged") return;
+      longestGap = Math.max(longestGap, event.time - (lastWrite ?? event.time));
+      lastWrite = event.time;
+    });
+    const closed = once(lines, "close");
+    const sampler = setInterval(() => (fewest = Math.min(fewest, counted.filter(isListening).length)), 200).unref();
+    return async () => {
+      clearInterval(sampler);
+      killGroup(writer);
+      await closed;
+      lastWrite = undefined;
+    };
+  }
+  let stop = start();
+
+  async function finish(hosts: readonly Node[]): Promise<Measurements> {
+    // An election that is in progress belongs to the outage.
+    const before = history.markers.length;
+    await within(10, () => history.markers.length > before);
+    const outage = outageSeconds();
+    await stop();
+    const { copies, faults } = await checkServers({ lab, password, history, wasRestored }, hosts);
+    return {
+      acknowledged: history.acknowledgedRequests(),
+      copies,
+      lost: copies === 0 ? undefined : faults.size,
+      firstFault: faults.values().next().value,
+      outageSeconds: outage,
+    };
+  }
 
   return {
     writes(count) {
-      const target = acknowledged.length + count;
-      return waitFor("acknowledged writes", () => acknowledged.length >= target);
+      const target = history.markers.length + count;
+      return waitFor("acknowledged writes", () => history.markers.length >= target);
     },
-    acknowledged: () => [...acknowledged],
+    acknowledged: () => [...history.markers],
     outageSeconds,
     fewestRunning: () => fewest,
     count: (host) => void counted.push(host),
-    async finish(hosts) {
-      // An election that is in progress belongs to the outage.
-      const before = acknowledged.length;
-      await within(10, () => acknowledged.length > before);
-      const measured = { acknowledged: acknowledged.length, outageSeconds: outageSeconds() };
-      const expected = [...acknowledged];
-      clearInterval(sampler);
-      killGroup(writer);
-      const trees = await readTrees(lab, hosts, password);
-      const missing = expected.filter((name) => trees.some((tree) => !tree.has(name)));
-      return { ...measured, lost: trees.length === 0 ? undefined : missing.length };
+    expectRestore: () => void (wasRestored = true),
+    async check(hosts) {
+      const measurements = await finish(hosts);
+      stop = start();
+      return measurements;
     },
+    finish,
   };
+}
+
+interface Check {
+  readonly lab: Lab;
+  readonly password: string;
+  readonly history: History;
+  readonly wasRestored: boolean;
+}
+
+/** A server answers from its memory, so only a cold start shows what is on the disks. */
+async function checkServers(check: Check, hosts: readonly Node[]): Promise<{ copies: number; faults: Faults }> {
+  const faults: Faults = new Map();
+  function compare(copies: ReadonlyMap<Node, Copy>, moment: string): void {
+    for (const [host, copy] of copies)
+      for (const [path, fault] of check.history.faultsIn(copy, check.wasRestored))
+        if (!faults.has(path)) faults.set(path, `${path} on ${host.name}, ${moment} the cold start: ${fault}`);
+  }
+  const running = await readCopies(check, hosts);
+  compare(running, "before");
+  const servers = [...running.keys()];
+  await Promise.all(servers.map((host) => shell(host, "service zookeeper stop")));
+  await waitFor("all servers to stop", () => !servers.some(isListening));
+  await Promise.all(servers.map((host) => shell(host, "service zookeeper start")));
+  await waitFor("all servers to serve after the cold start", async () => {
+    return servers.every(isListening) && (await readTrees(check.lab, servers, check.password)).length === servers.length;
+  });
+  const restarted = await readCopies(check, servers);
+  if (restarted.size < servers.length) throw new Error("a server can't be read after the cold start");
+  compare(restarted, "after");
+  return { copies: servers.length, faults };
+}
+
+/** The data of those hosts that serve clients. */
+async function readCopies({ lab, password, history }: Check, hosts: readonly Node[]): Promise<Map<Node, Copy>> {
+  writeFileSync(join(lab.layers, "paths.json"), JSON.stringify(history.paths()));
+  const args = [join(lab.folder, "paths.json"), password, ...endpoints(lab, hosts)];
+  const copies = JSON.parse((await lab.run(...scriptCommand("inspect"), ...args)).stdout) as (Copy | null)[];
+  return new Map(hosts.flatMap((host, index) => (copies[index] ? [[host, copies[index]] as const] : [])));
 }

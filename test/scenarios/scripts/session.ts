@@ -4,11 +4,27 @@ import { existsSync, readFileSync } from "node:fs";
 import { connect, type Socket } from "node:net";
 import { connect as connectTls, type ConnectionOptions } from "node:tls";
 
+export interface Znode {
+  readonly value: string;
+  /** The ACL gives everyone all permissions, and has a second entry for this user, unless the name is empty. */
+  readonly owner: string;
+}
+
+export type Operation =
+  | ({ readonly kind: "create"; readonly path: string; readonly isEphemeral?: boolean } & Znode)
+  | { readonly kind: "setData"; readonly path: string; readonly value: string }
+  | { readonly kind: "setAcl"; readonly path: string; readonly owner: string }
+  | { readonly kind: "delete"; readonly path: string };
+
 export interface Session {
   create(path: string, options?: { readonly isEphemeral?: boolean; readonly bytes?: number }): Promise<void>;
-  /** The children of the root, after the server has caught up with its leader. */
-  list(): Promise<string[]>;
+  /** Several operations form a multi-operation, which can't contain `setAcl`. */
+  write(operations: readonly Operation[]): Promise<void>;
+  /** The children of a znode, after the server has caught up with its leader. */
+  list(path?: string): Promise<string[]>;
   read(path: string): Promise<string>;
+  /** The znode, or the code of the server's error. The session stays open. */
+  inspect(path: string): Promise<Znode | number>;
   update(path: string, data: string): Promise<void>;
   ping(): Promise<void>;
   /** Unlike `close`, this ends the session at once, so that its expiry causes no later transaction. */
@@ -16,12 +32,37 @@ export interface Session {
   close(): void;
 }
 
-const opcodes = { create: 1, getData: 4, setData: 5, getChildren: 8, sync: 9, ping: 11, sasl: 102, closeSession: -11 };
-const replyTimeout = 3000;
+export const errorCodes = { marshalling: -5, noNode: -101, nodeExists: -110 };
+
+/** The server has answered with an error. The session is closed. */
+export class Rejection extends Error {
+  readonly code: number;
+
+  constructor(server: string, code: number) {
+    super(`${server} returned error ${code}`);
+    this.code = code;
+  }
+}
+
+const opcodes = {
+  create: 1,
+  delete: 2,
+  getData: 4,
+  setData: 5,
+  getAcl: 6,
+  setAcl: 7,
+  getChildren: 8,
+  sync: 9,
+  ping: 11,
+  multi: 14,
+  sasl: 102,
+  closeSession: -11,
+};
 const sessionTimeout = 30_000;
 const replyHeaderLength = 16;
-const allPermissions = 31;
+const permissions = { read: 1, all: 31 };
 const anyVersion = -1;
+const noWatch = Buffer.alloc(1);
 
 function int(value: number): Buffer {
   const bytes = Buffer.alloc(4);
@@ -33,6 +74,60 @@ function sized(value: string | Buffer): Buffer {
   return Buffer.concat([int(Buffer.byteLength(value)), Buffer.from(value)]);
 }
 
+function aclOf(owner: string): Buffer[] {
+  const everyone = [int(permissions.all), sized("world"), sized("anyone")];
+  if (owner === "") return [int(1), ...everyone];
+  return [int(2), ...everyone, int(permissions.read), sized("digest"), sized(`${owner}:hash`)];
+}
+
+function fieldsOf(operation: Operation): Buffer[] {
+  const path = sized(operation.path);
+  switch (operation.kind) {
+    case "create":
+      return [path, sized(operation.value), ...aclOf(operation.owner), int(operation.isEphemeral === true ? 1 : 0)];
+    case "setData":
+      return [path, sized(operation.value), int(anyVersion)];
+    case "setAcl":
+      return [path, ...aclOf(operation.owner), int(anyVersion)];
+    case "delete":
+      return [path, int(anyVersion)];
+  }
+}
+
+/** Precedes each operation of a multi-operation, and each of its results. The opcode -1 ends a request, or marks an error. */
+function multiHeader(opcode: number): Buffer {
+  return Buffer.concat([int(opcode), Buffer.of(opcode === -1 ? 1 : 0), int(-1)]);
+}
+
+/** If one operation has failed, every result is an error of 13 bytes. The operations before it have the code 0. */
+function errorOfMulti(results: Buffer): number {
+  if (results.readInt32BE() !== -1) return 0;
+  let offset = 9;
+  while (results.readInt32BE(offset) === 0) offset += 13;
+  return results.readInt32BE(offset);
+}
+
+/** Reads the fields of a reply in order. */
+function fieldReader(reply: Buffer): { int(): number; string(): string } {
+  let offset = 0;
+  const readInt = (): number => reply.readInt32BE((offset += 4) - 4);
+  return {
+    int: readInt,
+    string() {
+      const length = Math.max(readInt(), 0);
+      return reply.toString("utf8", offset, (offset += length));
+    },
+  };
+}
+
+/** An ACL that `aclOf` can't have written is returned in full, so that it equals no owner. */
+function ownerIn(reply: Buffer): string {
+  const fields = fieldReader(reply);
+  const acl = Array.from({ length: fields.int() }, () => `${fields.int()} ${fields.string()}:${fields.string()}`).join();
+  const match = /^31 world:anyone(?:,1 digest:([^:]+):hash)?$/.exec(acl);
+  return match === null ? `[${acl}]` : (match[1] ?? "");
+}
+
 /** In `HOST:PORT:FILE`, the file has TLS options as JSON. If it doesn't exist, the connection is plaintext. */
 function openSocket(server: string): Socket {
   const [host = "", port, file = ""] = server.split(":");
@@ -41,32 +136,59 @@ function openSocket(server: string): Socket {
 }
 
 /** Connects to `HOST:PORT`. With a password, authenticates as the user `writer`. Every failure rejects. */
-export async function openSession(server: string, password = ""): Promise<Session> {
+export async function openSession(server: string, password = "", replyTimeout = 3000): Promise<Session> {
   const socket = openSocket(server)
     .setNoDelay()
     .on("error", () => undefined);
   const chunks = socket[Symbol.asyncIterator]() as AsyncIterator<Buffer, undefined>;
   let requestId = 0;
+  let received: Buffer = Buffer.alloc(0);
+  let latestReply: Promise<unknown> = Promise.resolve();
 
-  async function exchange(...fields: Buffer[]): Promise<Buffer> {
+  async function nextReply(): Promise<Buffer> {
     const timer = setTimeout(() => socket.destroy(), replyTimeout).unref();
-    socket.write(sized(Buffer.concat(fields)));
-    let reply = Buffer.alloc(0);
-    while (reply.length < 4 || reply.length < 4 + reply.readInt32BE()) {
+    while (received.length < 4 || received.length < 4 + received.readInt32BE()) {
       const { value } = await chunks.next();
       if (value === undefined) throw new Error(`${server} closed the connection`);
-      reply = Buffer.concat([reply, value]);
+      received = Buffer.concat([received, value]);
     }
     clearTimeout(timer);
-    return reply.subarray(4);
+    const reply = received.subarray(4, 4 + received.readInt32BE());
+    received = received.subarray(4 + reply.length);
+    return reply;
+  }
+
+  /** Calls may overlap, because the server replies in order. */
+  function exchange(...fields: Buffer[]): Promise<Buffer> {
+    socket.write(sized(Buffer.concat(fields)));
+    const reply = latestReply.then(nextReply);
+    latestReply = reply;
+    return reply;
+  }
+
+  /** The reply, or the code of an error. */
+  async function attempt(opcode: number, ...fields: Buffer[]): Promise<Buffer | number> {
+    const reply = await exchange(int(++requestId), int(opcode), ...fields);
+    const error = reply.readInt32BE(replyHeaderLength - 4);
+    return error === 0 ? reply.subarray(replyHeaderLength) : error;
+  }
+
+  function reject(code: number): never {
+    socket.destroy();
+    throw new Rejection(server, code);
   }
 
   async function request(opcode: number, ...fields: Buffer[]): Promise<Buffer> {
-    const reply = await exchange(int(++requestId), int(opcode), ...fields);
-    const error = reply.readInt32BE(replyHeaderLength - 4);
-    if (error === 0) return reply.subarray(replyHeaderLength);
-    socket.destroy();
-    throw new Error(`${server} returned error ${error}`);
+    const reply = await attempt(opcode, ...fields);
+    return typeof reply === "number" ? reject(reply) : reply;
+  }
+
+  async function write(operations: readonly Operation[]): Promise<void> {
+    const [only] = operations;
+    if (only !== undefined && operations.length === 1) return void (await request(opcodes[only.kind], ...fieldsOf(only)));
+    const fields = operations.flatMap((each) => [multiHeader(opcodes[each.kind]), ...fieldsOf(each)]);
+    const error = errorOfMulti(await request(opcodes.multi, ...fields, multiHeader(-1)));
+    if (error !== 0) reject(error);
   }
 
   // The protocol version, last zxid and session id are 0: a new session accepts a server that has lost data.
@@ -76,25 +198,24 @@ export async function openSession(server: string, password = ""): Promise<Sessio
     await request(opcodes.sasl, sized(digestResponse(challenge.toString(), "writer", password)));
   }
   return {
-    async create(path, { isEphemeral = false, bytes = 0 } = {}) {
-      const acl = [int(1), int(allPermissions), sized("world"), sized("anyone")];
-      await request(opcodes.create, sized(path), sized(Buffer.alloc(bytes)), ...acl, int(isEphemeral ? 1 : 0));
+    write,
+    create: (path, { isEphemeral = false, bytes = 0 } = {}) =>
+      write([{ kind: "create", path, value: "\0".repeat(bytes), owner: "", isEphemeral }]),
+    async list(path = "/") {
+      await request(opcodes.sync, sized(path));
+      const fields = fieldReader(await request(opcodes.getChildren, sized(path), noWatch));
+      return Array.from({ length: fields.int() }, () => fields.string());
     },
-    async list() {
-      await request(opcodes.sync, sized("/"));
-      const reply = await request(opcodes.getChildren, sized("/"), Buffer.alloc(1));
-      const names: string[] = [];
-      for (let offset = 4; offset < reply.length; offset += 4 + reply.readInt32BE(offset))
-        names.push(reply.toString("utf8", offset + 4, offset + 4 + reply.readInt32BE(offset)));
-      return names;
+    read: async (path) => fieldReader(await request(opcodes.getData, sized(path), noWatch)).string(),
+    async inspect(path) {
+      const [data, acl] = await Promise.all([
+        attempt(opcodes.getData, sized(path), noWatch),
+        attempt(opcodes.getAcl, sized(path)),
+      ]);
+      if (typeof data === "number") return data;
+      return typeof acl === "number" ? acl : { value: fieldReader(data).string(), owner: ownerIn(acl) };
     },
-    async read(path) {
-      const reply = await request(opcodes.getData, sized(path), Buffer.alloc(1));
-      return reply.toString("utf8", 4, 4 + reply.readInt32BE());
-    },
-    async update(path, data) {
-      await request(opcodes.setData, sized(path), sized(data), int(anyVersion));
-    },
+    update: (path, value) => write([{ kind: "setData", path, value }]),
     async end() {
       await request(opcodes.closeSession);
       socket.destroy();

@@ -1,17 +1,86 @@
-// write PASSWORD SERVER...: creates ten znodes per second, and prints the name of each acknowledged one with the time.
+// write new|shared PASSWORD SERVER...: the client of the scenarios. It prints an `Event` before and after each request.
+//
+// It makes ten rounds of writes per second. With `shared`, it only uses ACLs that other znodes already have.
 import { setTimeout as sleep } from "node:timers/promises";
-import { openSession } from "./session.ts";
+import { branches, fillBranch, treeRoot } from "./large-tree.ts";
+import { openSession, Rejection, type Operation, type Session } from "./session.ts";
 
-const [password = "", ...servers] = process.argv.slice(2);
+export type Event =
+  /** A session writes only its own znodes, and ends at its first failure. So only its last request can be in doubt. */
+  | { readonly kind: "session" }
+  /** A round ends by creating a child of the root, whose name is the `marker`. */
+  | { readonly kind: "sent"; readonly operations: readonly Operation[]; readonly marker?: string }
+  | { readonly kind: "acknowledged"; readonly time: number }
+  | { readonly kind: "rejected"; readonly code: number };
+
+const [acls, password = "", ...servers] = process.argv.slice(2);
 let count = 0;
+
+function print(event: Event): void {
+  console.log(JSON.stringify(event));
+}
+
+/** Another client may have created the tree, or some of it. */
+async function ensureTree(session: Session): Promise<void> {
+  if (!(await session.list()).includes(treeRoot.slice(1))) await session.create(treeRoot);
+  const existing = (await session.list(treeRoot)).map((name) => `${treeRoot}/${name}`);
+  for (const branch of branches) if (!existing.includes(branch)) await session.write(fillBranch(branch));
+}
+
+/** The requests of a round, before its marker. `own` has the session's znodes, oldest first. */
+function requestsOf(round: number, name: string, own: string[]): Operation[][] {
+  const path = `${branches[round % branches.length]}/${name}`;
+  const owner = (purpose: string): string => (acls === "new" ? `${name}-${purpose}` : "tree");
+  const older = own[Math.floor(own.length / 2)] ?? path;
+  own.push(path);
+  const requests: Operation[][] = [
+    [{ kind: "create", path, value: name, owner: round % 3 === 0 ? "tree" : owner("first") }],
+    // A lock's ACL is unused afterward, so the server discards it.
+    [{ kind: "create", path: `${path}-lock`, value: name, owner: owner("lock"), isEphemeral: true }],
+    [{ kind: "delete", path: `${path}-lock` }],
+  ];
+  switch (round % 5) {
+    case 0:
+      return [...requests, [{ kind: "setData", path: older, value: name }]];
+    case 1:
+      return [...requests, [{ kind: "setAcl", path: older, owner: round % 2 === 0 ? "" : owner("changed") }]];
+    case 2:
+      return [...requests, [{ kind: "delete", path: own.shift() ?? path }]];
+    case 3:
+      return [...requests, [{ kind: "create", path: `${path}-live`, value: name, owner: "tree", isEphemeral: true }]];
+    default:
+      return [
+        ...requests,
+        [
+          { kind: "create", path: `${path}-multi`, value: name, owner: owner("multi") },
+          { kind: "setData", path: older, value: name },
+          { kind: "delete", path: own.shift() ?? path },
+        ],
+      ];
+  }
+}
+
+async function send(session: Session, operations: readonly Operation[], marker?: string): Promise<void> {
+  print({ kind: "sent", operations, ...(marker !== undefined && { marker }) });
+  try {
+    await session.write(operations);
+  } catch (error) {
+    if (error instanceof Rejection) print({ kind: "rejected", code: error.code });
+    throw error;
+  }
+  print({ kind: "acknowledged", time: Date.now() });
+}
 
 async function writeUntilFailure(server: string): Promise<never> {
   const session = await openSession(server, password);
+  await ensureTree(session);
+  print({ kind: "session" });
+  const own: string[] = [];
   for (;;) {
     // Not a sequential znode: an ensemble that has lost data would reuse its name.
-    const name = `write-${process.pid}-${count++}`;
-    await session.create(`/${name}`);
-    console.log(name, Date.now());
+    const name = `write-${process.pid}-${++count}`;
+    for (const operations of requestsOf(count, name, own)) await send(session, operations);
+    await send(session, [{ kind: "create", path: `/${name}`, value: "", owner: "" }], name);
     await sleep(100);
   }
 }
