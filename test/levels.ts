@@ -306,7 +306,7 @@ const areaParts: readonly Part[] = [
     name: "lost-writes",
     contents: "ZooKeeper's defects that lose writes, with and without the generated settings",
     area: ["targets/zookeeper/{target.yaml,options/storage.yaml}", "src/compiler/link/roles/derive.ts"],
-    ...scenarios("lost-writes"),
+    ...scenarios("damaged-acls lost-writes"),
   },
   {
     name: "clients",

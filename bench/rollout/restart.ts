@@ -72,7 +72,7 @@ async function deployEnsemble(driver: Driver): Promise<Ensemble> {
   async function timeRestart(script: string): Promise<Restart> {
     await untilModes(lab, hosts, ["leader", "follower", "follower"]);
     const before = await pids();
-    const workload = startWorkload(lab, hosts);
+    const workload = startWorkload(lab, hosts, { acls: "shared" });
     await workload.writes(3);
     const duration = await controller.time(script);
     const { outageSeconds: pause, lost } = await workload.finish(hosts);

@@ -8,7 +8,7 @@ import { assertSucceeded, assertUntouched, untilServing } from "./harness/assert
 import { mirror, serveTarballs } from "./harness/blank-hosts.ts";
 import { clusterFile, nodeRange } from "./harness/cluster-files.ts";
 import { diverge, elect, followAdvice, mesosc, open, serversOf } from "./harness/divergence.ts";
-import { settings, ssh, systemctl, unsafeSettings, values } from "./harness/divergence.ts";
+import { settings, ssh, systemctl, unsafeFile, values } from "./harness/divergence.ts";
 import { defaultTimeout, playbook } from "./harness/driver.ts";
 import type { Environment } from "./harness/environment.ts";
 import { pids, shell, waitFor } from "./harness/hosts.ts";
@@ -51,14 +51,14 @@ async function assertLosesNothing(environment: Environment, workload: Workload, 
 it.skipIf(lacks(...rollouts)).for(["follower", "leader"])("a diverged %s is repaired", options, async (role, test) => {
   const environment = await open(test);
   const servers = serversOf(environment);
-  assertSucceeded(await environment.checkout.rollOut(clusterFile({ settings: unsafeSettings }), defaultTimeout));
+  assertSucceeded(await environment.checkout.rollOut(unsafeFile(), defaultTimeout));
   const culprit = await diverge(environment, async ({ name }) => {
     const { exit, output } = await mesosc(environment, `start ${name} --yes ${ssh}`);
     expect(output).toContain(`${name} counted digest mismatches`);
     expect(exit).toBe(1);
   });
   if (role === "leader") await elect(environment, culprit);
-  const workload = startWorkload(environment.lab, servers);
+  const workload = startWorkload(environment.lab, servers, { acls: "shared" });
 
   await assertIsReported(environment, culprit);
   await assertRequiresConsent(environment, culprit);
@@ -72,7 +72,7 @@ it.skipIf(lacks(...rollouts))("a diverged leader is repaired beside a stopped vo
   const environment = await open(test);
   const servers = serversOf(environment);
   const status = async (): Promise<string> => (await mesosc(environment, `status --ssh ${ssh}`)).output;
-  assertSucceeded(await environment.checkout.rollOut(clusterFile({ settings: unsafeSettings }), defaultTimeout));
+  assertSucceeded(await environment.checkout.rollOut(unsafeFile(), defaultTimeout));
   const culprit = await diverge(environment);
   await elect(environment, culprit);
   const stopped = servers.find((each) => each !== culprit) ?? culprit;
@@ -120,6 +120,7 @@ const withVersion = (version: string): string => `cluster c { os = debian12  fir
 ${nodeRange("1..3")}
 ensemble main on z* {
   packaging = tarball  version = ${version}  user = zookeeper  software { mirror = "${mirror}" }
+  forceSnapshotSync = ${version !== "3.9.4"}
   jvm { heap = 96MB }
   ${settings}
 }
@@ -129,7 +130,7 @@ it.skipIf(lacks(...rollouts, "mvn"))("ten healthy operations cause no report of 
   const environment = await open(test);
   await serveTarballs(environment, ["3.5.10", "3.6.4", "3.8.4", "3.9.4"]);
   assertSucceeded(await environment.checkout.rollOut(withVersion("3.5.10"), defaultTimeout));
-  const workload = startWorkload(environment.lab, serversOf(environment));
+  const workload = startWorkload(environment.lab, serversOf(environment), { acls: "shared" });
   await workload.writes(15);
   expect((await mesosc(environment, "status")).output).toMatch(/Not checked: .*digests/);
 

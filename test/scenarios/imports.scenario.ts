@@ -63,6 +63,7 @@ const serverCommand = `${zkServer} start-foreground ${configFile}`;
 function startedBy(launchers: readonly [Launcher, Launcher, Launcher], hosts = 3): Setup {
   return {
     baseline: false,
+    acls: "shared",
     hosts,
     async prepare({ hosts: { z1, z2, z3 } }) {
       for (const [index, host] of [z1, z2, z3].entries()) {
@@ -275,6 +276,7 @@ WantedBy=multi-user.target
 function strayServer(epoch: number): Setup {
   return {
     baseline: false,
+    acls: "shared",
     servers: 2,
     async prepare(environment) {
       const { z1, z2, z3 } = environment.hosts;

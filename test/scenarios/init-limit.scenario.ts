@@ -6,7 +6,7 @@ import { lacks, rollouts } from "../helpers/needs.ts";
 import { scaledSeconds } from "../helpers/timeouts.ts";
 import { assertSucceeded, assertUntouched } from "./harness/assertions.ts";
 import type { Result } from "./harness/checkout.ts";
-import { clusterFile, harmlessSetting } from "./harness/cluster-files.ts";
+import { clusterFile, harmlessSetting, installations } from "./harness/cluster-files.ts";
 import { defaultTimeout } from "./harness/driver.ts";
 import { openEnvironment } from "./harness/environment.ts";
 import { pids } from "./harness/hosts.ts";
@@ -17,7 +17,7 @@ import { startWorkload } from "./harness/workload.ts";
 const options = { timeout: scaledSeconds(1500) * 1000 };
 
 const withSettings = (settings: string): string =>
-  clusterFile({ settings: `forceSnapshotSync = true  syncLimit = 3  ${settings}` }).replace("64MB", "768MB");
+  clusterFile({ installation: installations.debian, settings: `syncLimit = 3  ${settings}` }).replace("64MB", "768MB");
 
 it.skipIf(lacks(...rollouts))("a rollout that raises initLimit follows a refusal", options, async (test) => {
   test.onTestFinished(closeLabs);
@@ -48,7 +48,7 @@ it.skipIf(lacks(...rollouts))("a rollout that raises initLimit follows a refusal
   const advice = adviceIn(refusal, refusal.exit);
   await assertUntouched(servers, before);
 
-  const workload = startWorkload(lab, servers);
+  const workload = startWorkload(lab, servers, { acls: "shared" });
   assertSucceeded(await checkout.rollOut(withSettings(`${advice}  ${harmlessSetting}`), defaultTimeout));
   const measurements = await workload.finish(servers);
   report({ name: test.task.name, failure: undefined, rollouts: runs, measurements });

@@ -12,7 +12,14 @@ import { addresses, nodeRange } from "./harness/cluster-files.ts";
 import { openEnvironment } from "./harness/environment.ts";
 import { shell, waitFor } from "./harness/hosts.ts";
 import { createLog, report } from "./harness/report.ts";
-import { assertInSync, restoreProgress, takeBackup, withBackups, type Run } from "./harness/restores.ts";
+import {
+  assertInSync,
+  assertRestored,
+  restoreProgress,
+  takeBackup,
+  withBackups,
+  type Run,
+} from "./harness/restores.ts";
 import { startWorkload } from "./harness/workload.ts";
 
 async function deploy(name: string): Promise<Run & { readonly blankDisks: string }> {
@@ -82,7 +89,6 @@ describe.skipIf(lacks(...rollouts))("a lost majority", () => {
     const path = archive.slice("z2:".length);
     copyFileSync(`${z2.proc()}/root${path}`, `${z1.proc()}/root${path}`);
     await Promise.all([z2.cut(), z3.cut()]);
-    const unsaved = run.workload.acknowledged().filter((each) => !saved.includes(each));
     await shell(z1, "systemctl start zookeeper");
     await run.boot(z4, z5);
 
@@ -96,6 +102,6 @@ describe.skipIf(lacks(...rollouts))("a lost majority", () => {
     const [gone] = /--set gone=\S+/.exec(first.output) ?? assert.fail("the restore doesn't ask about the old hosts");
     assertSucceeded(await restore(run, `--confirm main ${gone}`));
     await assertInSync(run, [z1, z4, z5], file);
-    expect(await countLost(name, run, [z1, z4, z5])).toBeLessThanOrEqual(unsaved.length);
+    await assertRestored(run, [z1, z4, z5], { archive, saved, later: [] });
   });
 });

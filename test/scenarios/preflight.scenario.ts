@@ -7,7 +7,7 @@ import { installPackages } from "../e2e/boot/packages.ts";
 import { serviceState } from "../e2e/boot/services.ts";
 import { assertFailed, assertSucceeded } from "./harness/assertions.ts";
 import type { Result } from "./harness/checkout.ts";
-import { addresses, clusterFile, nodesByName, type HostName } from "./harness/cluster-files.ts";
+import { addresses, clusterFile, installations, nodesByName, type HostName } from "./harness/cluster-files.ts";
 import { defaultTimeout, driver, playbook } from "./harness/driver.ts";
 import { openEnvironment, type Environment } from "./harness/environment.ts";
 import { shell, writeOnHost } from "./harness/hosts.ts";
@@ -54,6 +54,7 @@ const reissue = (path: string, host: HostName, start: string, days: number, name
 const ensemble: Suite = {
   services: "zookeeper",
   source: clusterFile({
+    installation: installations.debian,
     nodes: nodesByName,
     settings: `dataLogDir = "/txlog/zookeeper"  # mesosc: allow storage-volatile a tmpfs is easy to fill
   sslQuorum = true

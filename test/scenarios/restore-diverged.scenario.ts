@@ -4,14 +4,13 @@ import type { CopiesJson } from "../../src/operations/backup/restore/copies-json
 import { lacks, rollouts } from "../helpers/needs.ts";
 import { scaledSeconds } from "../helpers/timeouts.ts";
 import { assertSucceeded } from "./harness/assertions.ts";
-import { clusterFile } from "./harness/cluster-files.ts";
 import { diverge, elect, followAdvice, mesosc, open, serversOf } from "./harness/divergence.ts";
-import { ssh, systemctl, unsafeSettings, values } from "./harness/divergence.ts";
+import { ssh, systemctl, unsafeFile, values } from "./harness/divergence.ts";
 import { defaultTimeout, driver } from "./harness/driver.ts";
 import { isListening, shell } from "./harness/hosts.ts";
 
 const options = { timeout: scaledSeconds(1500) * 1000 };
-const settings = `${unsafeSettings}  backup { to = "/srv/backup"  every = 24h  keep = 1 }`;
+const file = unsafeFile('backup { to = "/srv/backup"  every = 24h  keep = 1 }');
 
 it.skipIf(lacks(...rollouts))("either side of a disagreement is saved and restored", options, async (test) => {
   const environment = await open(test);
@@ -29,7 +28,7 @@ it.skipIf(lacks(...rollouts))("either side of a disagreement is saved and restor
     for (const server of servers) expect(await values(environment, server, "stale")).toBe(stale);
   };
 
-  assertSucceeded(await checkout.rollOut(clusterFile({ settings }), defaultTimeout));
+  assertSucceeded(await checkout.rollOut(file, defaultTimeout));
   const earlier = await backUp();
   const culprit = await diverge(environment);
   const good = servers.filter((each) => each !== culprit);

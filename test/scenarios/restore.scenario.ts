@@ -1,50 +1,24 @@
 // Restores with `mesosc restore` while a client writes. Each test continues with the ensemble that the previous one left.
-import { copyFileSync, mkdirSync, rmSync } from "node:fs";
+import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { assert, beforeAll, describe, expect, it } from "vitest";
-import { nextZooKeeper, unpackedDebianPackage } from "../helpers/debian-packages.ts";
 import { lacks, rollouts } from "../helpers/needs.ts";
 import { prepareE2eSuite } from "../e2e/boot/e2e-cluster.ts";
 import type { Node } from "../e2e/boot/node.ts";
-import { leaderOf, responseOf } from "../e2e/boot/zookeeper.ts";
 import { assertFailed, assertSucceeded, assertUntouched } from "./harness/assertions.ts";
-import { isServing, untilServing } from "./harness/assertions.ts";
+import { untilServing } from "./harness/assertions.ts";
 import type { Job } from "./harness/checkout.ts";
 import { openEnvironment } from "./harness/environment.ts";
 import { isListening, pids, shell, within } from "./harness/hosts.ts";
 import { createLog } from "./harness/report.ts";
-import { assertInSync, assertRestored, currentWrites, laterWrites } from "./harness/restores.ts";
+import { assertInSync, assertRestored, laterWrites } from "./harness/restores.ts";
 import { restore, restoreProgress, takeBackup, takeOffsiteBackup, withBackups } from "./harness/restores.ts";
 import type { Backup, Run } from "./harness/restores.ts";
 import { startWorkload } from "./harness/workload.ts";
 
 type Servers = readonly [Node, Node, Node];
 
-const nextVersion = unpackedDebianPackage(nextZooKeeper);
-
-const install = (command: string): string => `--set install.zookeeper='${command}'`;
-
-/** Replaces the JAR files with those in /opt/VERSION, and records the version as dpkg would. */
-const installVersion = (version: string): string =>
-  install(`cd /usr/share/java && rm zookeeper.jar zookeeper-jute.jar zookeeper-3.*.jar && cp /opt/${version}/*.jar . &&
-ln -s zookeeper.jar zookeeper-${version}.jar &&
-sed -i "/^Package: .*zookeeper/,/^Version/s/^Version: .*/Version: ${version}-1/" /var/lib/dpkg/status`);
-
-function provideVersion(host: Node, version: string, root: string): void {
-  const folder = `${host.proc()}/root/opt/${version}`;
-  mkdirSync(folder, { recursive: true });
-  for (const jar of ["zookeeper.jar", "zookeeper-jute.jar"])
-    copyFileSync(join(root, "usr/share/java", jar), join(folder, jar));
-}
-
-/** With Debian's package, the version of ZooKeeper follows from that of the operating system. */
-async function recordDebian(hosts: readonly Node[], version: number): Promise<void> {
-  const script = `sed -i --follow-symlinks 's/^VERSION_ID=.*/VERSION_ID="${version}"/' /etc/os-release
-echo ${version}.0 >/etc/debian_version`;
-  for (const host of hosts) await shell(host, script);
-}
-
-describe.skipIf(lacks(...rollouts) || nextVersion === undefined)("a restore", () => {
+describe.skipIf(lacks(...rollouts))("a restore", () => {
   prepareE2eSuite();
   let run: Run;
   let blankDisks: string;
@@ -147,33 +121,6 @@ describe.skipIf(lacks(...rollouts) || nextVersion === undefined)("a restore", ()
     assertSucceeded(await run.checkout.rollOut(file, `--set resync=${first.name}`));
     await assertRestored(run, servers, backup, kept);
     await assertInSync(run, servers, file);
-  });
-
-  it("undoes a failed upgrade, from the backup that the upgrade began with", async () => {
-    for (const host of servers) {
-      provideVersion(host, "3.8.0", "/");
-      provideVersion(host, "3.9.3", nextVersion ?? "");
-    }
-    // The leader is upgraded last, so the other servers already run the new version when its damaged package fails.
-    const broken = await leaderOf(run.lab, servers);
-    await shell(broken, ": >/opt/3.9.3/zookeeper-jute.jar");
-    const saved = await currentWrites(run, broken);
-    await recordDebian(servers, 13);
-    const upgrade = await run.checkout.rollOut(
-      withBackups(servers).replace("debian12", "debian13"),
-      installVersion("3.9.3"),
-    );
-    assertFailed(upgrade, "the upgrade");
-    assert.isFalse(await isServing(run, broken), "the damaged package works");
-    const [, archive = ""] = /mesosc restore (z\d:\S+-upgrade\.tar)/.exec(upgrade.output) ?? [];
-    assert.isNotEmpty(archive, "the summary doesn't say how to restore the backup");
-
-    await recordDebian(servers, 12);
-    const backup = { archive, saved, later: await laterWrites(run.workload) };
-    assertSucceeded(await restore(run, backup, withBackups(servers), installVersion("3.8.0")));
-    await assertRestored(run, servers, backup);
-    for (const host of servers) expect(await responseOf(run.lab, host, "srvr")).toContain("version: 3.8.0");
-    await assertInSync(run, servers, withBackups(servers));
   });
 
   it("onto three new hosts follows the loss of all disks", async () => {

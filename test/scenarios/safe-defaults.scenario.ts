@@ -9,7 +9,7 @@ import { scaledSeconds } from "../helpers/timeouts.ts";
 import { assertSucceeded, untilServing } from "./harness/assertions.ts";
 import { mirror, serveTarballs } from "./harness/blank-hosts.ts";
 import { prepareForOldRelease } from "./harness/checkout.ts";
-import { nodeRange } from "./harness/cluster-files.ts";
+import { installations, nodeRange } from "./harness/cluster-files.ts";
 import { applyWithoutDowntime, defaultTimeout } from "./harness/driver.ts";
 import { openEnvironment, type Environment } from "./harness/environment.ts";
 import { shell } from "./harness/hosts.ts";
@@ -86,17 +86,17 @@ for (const [source, method, upgrade] of cases) {
     const former = source === "tarball" ? ["root", "local.only=false"] : ["zookeeper", "local.only=true"];
     expect(before.map((lines) => lines.slice(0, 2))).toEqual([former, former, former]);
 
-    const workload = startWorkload(lab, servers);
+    const workload = startWorkload(lab, servers, { acls: source === "package" ? "shared" : "new" });
     await workload.writes(15);
+    if (source === "package") checkout.write("prod.mesos", clusterFile(installations.debian));
     await upgrade(environment, servers);
     await workload.writes(15);
+    const after = await onAll(describeServer);
     const measurements = await workload.finish(servers);
     report({ name, failure: undefined, rollouts: [], measurements });
     expect(measurements.lost).toBe(0);
     expect(workload.fewestRunning()).toBeGreaterThanOrEqual(2);
-    expect(await onAll(describeServer)).toEqual(
-      before.map(([, , starts]) => `zookeeper\nno JMX\n${Number(starts) + 1}`),
-    );
+    expect(after).toEqual(before.map(([, , starts]) => `zookeeper\nno JMX\n${Number(starts) + 1}`));
     // The rollout itself writes the ID of the data.
     const foreign = "find {/var/lib,/txlog}/zookeeper/version-2 /var/log/zk ! -user zookeeper ! -name mesosc.id";
     expect(await onAll(foreign)).toEqual(["", "", ""]);

@@ -6,6 +6,7 @@ import { leaderOf, modeOf, responseOf } from "../../e2e/boot/zookeeper.ts";
 import { quickJava } from "../../helpers/java.ts";
 import { assertSucceeded, untilServing } from "./assertions.ts";
 import type { Result } from "./checkout.ts";
+import { clusterFile } from "./cluster-files.ts";
 import { openEnvironment, type Environment } from "./environment.ts";
 import { shell, waitFor } from "./hosts.ts";
 import { createLog } from "./report.ts";
@@ -39,10 +40,13 @@ export async function systemctl(command: string, ...hosts: readonly Node[]): Pro
   await Promise.all(hosts.map((host) => shell(host, `systemctl ${command} zookeeper`)));
 }
 
-/** ZooKeeper's own defaults, with which a leader syncs a follower from its log. */
-export const unsafeSettings = `${settings}  snapshotSizeFactor = 0.33  forceSnapshotSync = false`;
+/** Debian's package with ZooKeeper's own defaults, with which a leader syncs a follower from its log. */
+export function unsafeFile(more = ""): string {
+  const installation = "snapshotSizeFactor = 0.33  forceSnapshotSync = false";
+  return clusterFile({ installation, settings: `${settings}  ${more}` });
+}
 
-/** Makes a follower miss 600 updates, through a defect of ZooKeeper: a leader syncs it from a log that has a hole. Needs `unsafeSettings`. */
+/** Makes a follower miss 600 updates, through a defect of ZooKeeper: a leader syncs it from a log that has a hole. Needs `unsafeFile`. */
 export async function diverge(
   environment: Environment,
   startFollower = (host: Node): Promise<void> => systemctl("start", host),

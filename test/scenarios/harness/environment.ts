@@ -49,7 +49,8 @@ export async function openEnvironment(
   const blank = { ...blankTrees(lab, Object.keys(addresses)), ...system };
   const trees = sysvinit === undefined ? blank : withSysvinit(blank, Object.keys(addresses), sysvinit);
   if (snapshot === undefined)
-    for (const name of Object.keys(addresses)) unpackTarball(join(trees.folder, name, labTarball.prefix), labTarball.version);
+    for (const name of Object.keys(addresses))
+      unpackTarball(join(trees.folder, name, labTarball.prefix), labTarball.version);
   await install?.(trees.folder, Object.keys(addresses).slice(0, hostCount));
   const hosts = await makeNodes(lab, trees, addresses);
   // Every scenario uses the same path, so that a restored checkout hasn't moved.

@@ -158,7 +158,9 @@ async function checkServers(check: Check, hosts: readonly Node[]): Promise<{ cop
   await waitFor("all servers to stop", () => !servers.some(isListening));
   await Promise.all(servers.map((host) => shell(host, "service zookeeper start")));
   await waitFor("all servers to serve after the cold start", async () => {
-    return servers.every(isListening) && (await readTrees(check.lab, servers, check.password)).length === servers.length;
+    return (
+      servers.every(isListening) && (await readTrees(check.lab, servers, check.password)).length === servers.length
+    );
   });
   const restarted = await readCopies(check, servers);
   if (restarted.size < servers.length) throw new Error("a server can't be read after the cold start");

@@ -19,7 +19,9 @@ async function readCopy(server: string): Promise<Copy> {
   await session.list();
   const znodes: Record<string, Znode | number> = {};
   for (let start = 0; start < paths.length; start += 200)
-    await Promise.all(paths.slice(start, start + 200).map(async (path) => (znodes[path] = await session.inspect(path))));
+    await Promise.all(
+      paths.slice(start, start + 200).map(async (path) => (znodes[path] = await session.inspect(path))),
+    );
   const listed: string[] = [];
   for (const branch of branches) {
     if ((await session.inspect(branch)) === errorCodes.noNode) continue;

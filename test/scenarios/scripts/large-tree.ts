@@ -9,5 +9,5 @@ export const branches = Array.from({ length: 40 }, (_, index) => `${treeRoot}/b$
 /** The creation of a branch and its 500 children, which never change. */
 export function fillBranch(branch: string): (Operation & { readonly kind: "create" })[] {
   const paths = [branch, ...Array.from({ length: 500 }, (_, index) => `${branch}/n${index}`)];
-  return paths.map((path) => ({ kind: "create", path, value: path.padEnd(50, "."), owner: "tree" }));
+  return paths.map((path) => ({ kind: "create", path, value: path.padEnd(200, "."), owner: "tree" }));
 }

@@ -123,7 +123,10 @@ function fieldReader(reply: Buffer): { int(): number; string(): string } {
 /** An ACL that `aclOf` can't have written is returned in full, so that it equals no owner. */
 function ownerIn(reply: Buffer): string {
   const fields = fieldReader(reply);
-  const acl = Array.from({ length: fields.int() }, () => `${fields.int()} ${fields.string()}:${fields.string()}`).join();
+  const acl = Array.from(
+    { length: fields.int() },
+    () => `${fields.int()} ${fields.string()}:${fields.string()}`,
+  ).join();
   const match = /^31 world:anyone(?:,1 digest:([^:]+):hash)?$/.exec(acl);
   return match === null ? `[${acl}]` : (match[1] ?? "");
 }
@@ -185,7 +188,8 @@ export async function openSession(server: string, password = "", replyTimeout = 
 
   async function write(operations: readonly Operation[]): Promise<void> {
     const [only] = operations;
-    if (only !== undefined && operations.length === 1) return void (await request(opcodes[only.kind], ...fieldsOf(only)));
+    if (only !== undefined && operations.length === 1)
+      return void (await request(opcodes[only.kind], ...fieldsOf(only)));
     const fields = operations.flatMap((each) => [multiHeader(opcodes[each.kind]), ...fieldsOf(each)]);
     const error = errorOfMulti(await request(opcodes.multi, ...fields, multiHeader(-1)));
     if (error !== 0) reject(error);

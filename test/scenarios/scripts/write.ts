@@ -33,31 +33,24 @@ function requestsOf(round: number, name: string, own: string[]): Operation[][] {
   const owner = (purpose: string): string => (acls === "new" ? `${name}-${purpose}` : "tree");
   const older = own[Math.floor(own.length / 2)] ?? path;
   own.push(path);
-  const requests: Operation[][] = [
+  const changes: (() => Operation[])[] = [
+    () => [{ kind: "setData", path: older, value: name }],
+    () => [{ kind: "setAcl", path: older, owner: round % 2 === 0 ? "" : owner("changed") }],
+    () => [{ kind: "delete", path: own.shift() ?? path }],
+    () => [{ kind: "create", path: `${path}-live`, value: name, owner: "tree", isEphemeral: true }],
+    () => [
+      { kind: "create", path: `${path}-multi`, value: name, owner: owner("multi") },
+      { kind: "setData", path: older, value: name },
+      { kind: "delete", path: own.shift() ?? path },
+    ],
+  ];
+  return [
     [{ kind: "create", path, value: name, owner: round % 3 === 0 ? "tree" : owner("first") }],
-    // A lock's ACL is unused afterward, so the server discards it.
+    changes[round % changes.length]?.() ?? [],
+    // The server then discards its newest ACL, so a snapshot doesn't show which ID the next one gets.
     [{ kind: "create", path: `${path}-lock`, value: name, owner: owner("lock"), isEphemeral: true }],
     [{ kind: "delete", path: `${path}-lock` }],
   ];
-  switch (round % 5) {
-    case 0:
-      return [...requests, [{ kind: "setData", path: older, value: name }]];
-    case 1:
-      return [...requests, [{ kind: "setAcl", path: older, owner: round % 2 === 0 ? "" : owner("changed") }]];
-    case 2:
-      return [...requests, [{ kind: "delete", path: own.shift() ?? path }]];
-    case 3:
-      return [...requests, [{ kind: "create", path: `${path}-live`, value: name, owner: "tree", isEphemeral: true }]];
-    default:
-      return [
-        ...requests,
-        [
-          { kind: "create", path: `${path}-multi`, value: name, owner: owner("multi") },
-          { kind: "setData", path: older, value: name },
-          { kind: "delete", path: own.shift() ?? path },
-        ],
-      ];
-  }
 }
 
 async function send(session: Session, operations: readonly Operation[], marker?: string): Promise<void> {
