@@ -56,7 +56,7 @@ const examples: Readonly<Record<string, State>> = {
  */
 const mistakes: Readonly<Record<string, readonly [string, string]>> = {
   "Even quorum": ["masters on m[1..3]", "masters on m[1..2]"],
-  "Duplicate ID": ["main on m[1..3]\n", "main on m[1..3] { ids = { m3: 2 } }\n"],
+  "Duplicate ID": ["main on m[1..3] {\n  packaging", "main on m[1..3] {\n  ids       = { m3: 2 }\n  packaging"],
   "Wrong URL": [
     "a[1..4] {\n  resources",
     "a[1..4] {\n  master = zk://10.0.0.11:2181,10.0.0.12:2181,10.0.0.13:2181/meso\n  resources",

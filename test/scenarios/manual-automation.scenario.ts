@@ -7,7 +7,7 @@ import { responseOf } from "../e2e/boot/zookeeper.ts";
 import { follow } from "../helpers/manual.ts";
 import { untilServing } from "./harness/assertions.ts";
 import { network } from "./harness/cluster-files.ts";
-import { shell, writeOnHost } from "./harness/hosts.ts";
+import { writeOnHost } from "./harness/hosts.ts";
 import { unit } from "./harness/launchers.ts";
 import { manualScenario, onHost, prod, type Reader } from "./harness/reader.ts";
 
@@ -96,7 +96,6 @@ manualScenario("the manual: Ansible", { hosts: 5 }, async (reader) => {
     const source = prod().replace("cluster prod", `cluster ${name}`);
     checkout.write(`${name}.mesos`, source.replace(/node .*/, `node zk-${name} at ${host.address}`));
     await run(`mesosc compile ${name}.mesos -o ${name}/ --format ansible`);
-    await shell(host, "rm -rf /etc/apt/sources.list* /var/lib/apt/lists/*");
   }
   const page = readFileSync(join(import.meta.dirname, "../../docs/ansible.md"), "utf8");
   checkout.write("site.yml", /^# site\.yml\n[^`]*/m.exec(page)?.[0] ?? "");

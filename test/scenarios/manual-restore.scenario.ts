@@ -5,7 +5,6 @@ import type { Node } from "../e2e/boot/node.ts";
 import { zkCli } from "../e2e/boot/zookeeper.ts";
 import { follow } from "../helpers/manual.ts";
 import { untilServing } from "./harness/assertions.ts";
-import { serveRepository } from "./harness/blank-hosts.ts";
 import { shell } from "./harness/hosts.ts";
 import { manualScenario, onHost, prod } from "./harness/reader.ts";
 import { readTrees } from "./harness/workload.ts";
@@ -44,25 +43,19 @@ manualScenario("the manual: backups and restores", { hosts: 5 }, async (reader) 
   await follow("docs/restore.md#a-server-is-down: mesosc apply", terminal);
   await expectZnodes(servers, "saved");
 
-  // For dpkg, the hosts have a newer package than the repository.
-  await serveRepository(reader, servers);
-  const version = await shell(z1, "dpkg-query --show --showformat='${Version}' zookeeper");
   await shell(z1, "/etc/mesosc/zookeeper-backup.sh take upgrade");
   const beforeUpgrade = await shell(z1, "ls /backup/zookeeper/*-upgrade.tar");
   await zkCli(z1, "create", "/upgraded");
-  const upgrade = "sed -i '/^Package: zookeeper$/,/^Version/s/^Version: .*/Version: 3.9.3-1/' /var/lib/dpkg/status";
-  for (const host of servers) await shell(host, `${upgrade}; apt-get update`);
   await follow("docs/restore.md#undo-a-failed-upgrade", terminal, {
-    values: { "/backup/zookeeper/prod-main-zk1-20261227T030000Z-upgrade.tar": beforeUpgrade, VERSION: version },
+    values: { "/backup/zookeeper/prod-main-zk1-20261227T030000Z-upgrade.tar": beforeUpgrade },
   });
-  for (const host of servers) expect(await shell(host, "dpkg-query --show zookeeper")).toContain(version);
   await expectZnodes(servers, "saved");
 
   await run("mkdir staging");
   reader.checkout.write("staging/cluster.mesos", alone(z4).replace("cluster prod", "cluster staging"));
   await run("cd staging; mesosc apply");
   await follow("docs/restore.md#clone-to-staging", terminal, {
-    values: { "USER@ADDRESS": `deploy@${z1.address}`, [shownArchive]: basename(archive) },
+    values: { "USER@ADDRESS": `root@${z1.address}`, [shownArchive]: basename(archive) },
   });
   await expectZnodes([z4], "saved");
 

@@ -16,7 +16,8 @@ function risksOf(source: string): readonly string[] {
   const { cluster, diagnostics } = analysisOf(source, { settings: noSettings, withoutSecrets: true });
   const risks = new Set<string>(diagnostics.map(({ code }) => code.code).filter((code) => unsafe.includes(code)));
   if (cluster === undefined) return [];
-  for (const { node } of cluster.ensembles.flatMap(({ members }) => members)) {
+  for (const { node, packaging } of cluster.ensembles.flatMap(({ members }) => members)) {
+    if (packaging === "debian") risks.add("the system's package");
     const admitsOperators = ownPortsOn(cluster, node).some(
       ({ serves, sources }) => serves === "sessions" && sources.some(({ client }) => client?.name === "operators"),
     );
@@ -31,6 +32,7 @@ node z[1..3] at 10.0.0.[1..3]
 ensemble main on z* { packaging = tarball  version = 3.8.0  user = root }
 client solr at 10.30.0.0/24`;
   expect(risksOf(source)).toEqual(["runs-as-root", "version-vulnerable", "the firewall blocks status"]);
+  expect(risksOf(source.replace(/\{ packaging.*/, "{ forceSnapshotSync = true }"))).toContain("the system's package");
 });
 
 test("the examples in the documentation and on the website are safe", () => {

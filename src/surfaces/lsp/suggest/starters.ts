@@ -15,7 +15,7 @@ const starters: readonly Pick<Suggestion, "label" | "documentation" | "snippet">
       "Three ZooKeeper servers behind a firewall. After each `at`, write the addresses of the servers, such as `10.0.0.[11..13]`, or the network of a client, such as `10.30.0.0/24`.",
     snippet: `cluster \${1:zk} { os = \${2:debian13}  firewall = nftables }
 node \${3:zk}[\${4:1..3}] at $5
-ensemble main on \${3:zk}*
+ensemble main on \${3:zk}* { packaging = tarball  version = 3.9.7 }
 client \${6:app} at $7 { zk = main/\${6:app} }
 client operators at $8 { uses = [main] }$0`,
   },
@@ -32,7 +32,7 @@ client operators at $8 { uses = [main] }$0`,
 node \${5:m}[\${6:1..3}] at $7
 node \${8:a}[\${9:1..3}] at $10
 
-ensemble main on \${5:m}*
+ensemble main on \${5:m}* { packaging = tarball  version = 3.9.7 }
 masters on \${5:m}*
 agents on \${8:a}*
 framework marathon on \${5:m}[1..2] { mesos_user = nobody }

@@ -9,7 +9,7 @@ import { nodeNameFault } from "../../../../compiler/link/names/legal-name.ts";
 import { expandPattern } from "../../../../compiler/link/names/patterns.ts";
 import { classifyAddress } from "../../../../compiler/link/nodes/node-addresses.ts";
 import { supportsFirewall } from "../../../../compiler/checks/network/firewall-advice.ts";
-import { currentVersion, mustBeNamed } from "../../../../compiler/checks/versions/lifecycle.ts";
+import { currentVersion } from "../../../../compiler/checks/versions/lifecycle.ts";
 import { findGaps } from "../../../../compiler/checks/zookeeper/name-gaps.ts";
 import type { ClientFacts, ClientSetting, DaemonTarget } from "../../../../compiler/targets/target.ts";
 import { nameFrom } from "../../../../readers/import/header.ts";
@@ -166,14 +166,12 @@ export function starterEnsemble(
 function describeSystem(os: string) {
   const platform = linkedBuiltinTargets().platforms.get(os);
   const target = ensembleTarget();
-  const packaged = platform?.packages?.[target?.program ?? ""];
   const oldestJava = (target && supportedJava(target, zooKeeperVersion())?.oldest) ?? 0;
   return {
     os,
     hasSystemd: (platform?.defaultInit ?? "systemd") === "systemd",
     hasCgroupsV2: (platform?.cgroups ?? "v2") === "v2",
     hasOldJava: Number(platform?.packages?.["java"] ?? Infinity) < oldestJava,
-    hasPackage: packaged !== undefined && target !== undefined && !mustBeNamed(target, packaged),
   };
 }
 

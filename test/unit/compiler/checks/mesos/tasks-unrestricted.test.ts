@@ -76,12 +76,7 @@ test.each(["portUnification = true", "ssl.quorum.clientAuth = none"])(
 );
 
 test.each([
-  [
-    "peer_users",
-    "packaging = tarball  version = 3.9.7  admin.serverPort = 8081",
-    "ensemble main",
-    "`admin.serverAddress = 127.0.0.1`",
-  ],
+  ["peer_users", "admin.serverPort = 8081", "ensemble main", "`admin.serverAddress = 127.0.0.1`"],
   ["peer_users", "environment { JMXPORT = 9010 }", "ensemble main", "`JMXAUTH`"],
   [
     "mesos_user",
