@@ -79,7 +79,8 @@ describe.skipIf(lacks("chromium"))("the website", () => {
     }
     await page.locator(".cm-line").nth(2).click();
     await page.keyboard.press("End");
-    await page.keyboard.insertText(' {\n  \n  jvm {\n    options = ["-Dn=${node.name}"]\n  }\n}');
+    await page.keyboard.press("Backspace");
+    await page.keyboard.insertText('\n  \n  jvm {\n    options = ["-Dn=${node.name}"]\n  }\n}');
     await page.locator(".cm-line").nth(3).click();
     await complete("hea", "jvm { heap = … }");
     await page.keyboard.insertText("1GB");
