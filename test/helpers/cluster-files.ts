@@ -33,9 +33,9 @@ export const goodExamples: LabeledSources = examples.flatMap(({ code, kind, text
   ),
 );
 
-/** Follows the comment in a file of `mesosc init`, for hosts that have Debian's package. */
+/** Adapts a file of `mesosc init` to hosts that have only Debian's package. */
 export function withDebianPackage(starter: string): string {
-  return starter.replace(/^ {2}packaging = tarball\n {2}version .*\n/m, "");
+  return starter.replace(/^ {2}packaging = tarball\n {2}version .*\n/m, "  forceSnapshotSync = true\n");
 }
 
 /** The files that `mesosc init` writes. */

@@ -8,7 +8,7 @@ import { follow } from "../helpers/manual.ts";
 import { library } from "../integration/simulators/install.ts";
 import { clusterdVersion } from "../integration/simulators/real-daemons.ts";
 import { serveTarballs } from "./harness/blank-hosts.ts";
-import { controllerAddress, network } from "./harness/cluster-files.ts";
+import { controllerAddress, installations, network } from "./harness/cluster-files.ts";
 import { shell, waitFor } from "./harness/hosts.ts";
 import { labVariable, manualScenario } from "./harness/reader.ts";
 
@@ -17,7 +17,7 @@ const versions = { mesos: "1.10.0", marathon: "1.9.109", chronos: "3.0.2" };
 const source = `cluster prod { os = debian12  firewall = none  versions { mesos = ${versions.mesos}  marathon = ${versions.marathon} } }
 node m[1..3] at ${network}.[1..3]
 node a[1..2] at ${network}.[4..5]
-ensemble main on m* { jvm { heap = 64MB }  environment { ${labVariable} } }
+ensemble main on m* { ${installations.tarball}  jvm { heap = 64MB }  environment { ${labVariable} } }
 masters on m*
 agents on a* { launcher = posix  resources { cpus = 2  mem = 1GB  disk = 1GB } }
 framework marathon on m1 { user = root  jvm { heap = 256MB } }

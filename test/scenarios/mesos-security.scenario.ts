@@ -7,7 +7,7 @@ import type { Node } from "../e2e/boot/node.ts";
 import { installPackages } from "../e2e/boot/packages.ts";
 import { follow } from "../helpers/manual.ts";
 import { contractVersions, java8Home } from "../integration/simulators/real-daemons.ts";
-import { network } from "./harness/cluster-files.ts";
+import { installations, labTarball, network } from "./harness/cluster-files.ts";
 import { shell, waitFor } from "./harness/hosts.ts";
 import { labVariable, manualScenario, type Reader } from "./harness/reader.ts";
 import { launcher } from "./mesos/cluster-files.ts";
@@ -34,6 +34,7 @@ function inLab(source: string): string {
     .replace("firewall = nftables", "firewall = none")
     .replace(/^client .*\n/m, "")
     .replace("1.11.0-0.9.0", contractVersions.mesos)
+    .replace(/packaging = tarball\s+version += 3\.9\.7/, installations.tarball)
     .replace(/node m\[.*/, `node m[1..3] at ${network}.[1..3]`)
     .replace(/node a\[.*/, `node a[1..2] at ${network}.[4..5]`)
     .replaceAll("10.0.0.1", `${network}.`);
@@ -43,6 +44,7 @@ function inLab(source: string): string {
 }
 
 const values = { "10.0.0.1": `${network}.` };
+const zkCliValues = { ...values, "/opt/apache-zookeeper-3.9.7-bin": labTarball.prefix };
 
 /** The processes of the guide's app. */
 async function tasksOf({ hosts: { z4, z5 } }: Reader): Promise<readonly string[]> {
@@ -115,7 +117,7 @@ manualScenario("the guides lead from a first cluster to a secured one", hosts, a
   await follow("docs/mesos/security.md#secure-a-running-cluster: mesosc apply", terminal);
   edit(inLab(secured));
   await follow("docs/mesos/security.md#secure-a-running-cluster: mesosc apply", terminal);
-  await follow("docs/mesos/security.md#secure-a-running-cluster: printf", terminal, { values });
+  await follow("docs/mesos/security.md#secure-a-running-cluster: printf", terminal, { values: zkCliValues });
 
   expect(await run("mesosc check")).not.toContain("tasks-unrestricted");
   expect(Object.entries(await anonymousRequests(reader)).filter(([, code]) => code !== "401")).toEqual([]);
@@ -161,7 +163,7 @@ framework chronos on m3 {
   // Chronos creates this znode without an ACL, even with `zk_auth`.
   expect(await anonymousWrites(reader, "/chronos/state")).toEqual([false, false, false, false, true]);
   await follow("docs/mesos/security.md#secure-a-running-cluster: printf", terminal, {
-    values: { ...values, "/marathon": "/chronos" },
+    values: { ...zkCliValues, "/marathon": "/chronos" },
   });
   expect(await anonymousWrites(reader, "/chronos/state")).not.toContain(true);
   await run("mesosc restart chronos --sudo --yes --allow downtime");

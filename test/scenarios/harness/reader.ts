@@ -11,7 +11,7 @@ import { quickJava } from "../../helpers/java.ts";
 import type { Shell } from "../../helpers/manual.ts";
 import { lacks, rollouts } from "../../helpers/needs.ts";
 import { mesoscBuild } from "./checkout.ts";
-import { installations, network } from "./cluster-files.ts";
+import { defaultInstallation, installations, network } from "./cluster-files.ts";
 import { openEnvironment, type Disks, type Environment } from "./environment.ts";
 import { createLog } from "./report.ts";
 import { startInLab } from "./scripts.ts";
@@ -37,7 +37,7 @@ export function prod(settings = "", clusterSettings = "firewall = none"): string
   return `cluster prod { os = debian12  ${clusterSettings} }
 node zk[1..3] at ${network}.[1..3]
 ensemble main on zk* {
-  ${installations.debian}
+  ${installations[defaultInstallation]}
   jvm { heap = 64MB }
   environment { ${labVariable} }
   ${settings}

@@ -3,7 +3,7 @@ import assert from "node:assert";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { clusterdVersion, contractVersions, java8Home, packagesOf } from "../../integration/simulators/real-daemons.ts";
-import { addresses, controllerAddress, network, nodeRange } from "../harness/cluster-files.ts";
+import { addresses, controllerAddress, installations, network, nodeRange } from "../harness/cluster-files.ts";
 
 export const daemonVersions = contractVersions;
 
@@ -78,6 +78,7 @@ export function readmeCluster(): string {
   assert.ok(source.includes(`mesos = ${readmeVersions.mesos}`));
   return source
     .replaceAll(/ *#.*/g, "")
+    .replace("packaging = tarball  version = 3.9.7", installations.tarball)
     .replace(/node m\[.*/, `node m[1..3] at ${network}.[1..3]`)
     .replace(/node a\[.*/, `node a[1..2] at ${network}.[4..5]`)
     .replace("10.9.0.0/24", controllerAddress);
