@@ -4,8 +4,10 @@ import { compile } from "../../../site/client/compile.ts";
 import { highlight } from "../../../site/html.ts";
 import { firstCluster, nodesFromJson } from "../../../site/playground.ts";
 
-const before =
-  "cluster example { os = debian12  firewall = none }\nnode zk[1..3] at 10.0.0.[1..3]\nensemble main on zk*\n";
+const before = `cluster example { os = debian12  firewall = none }
+node zk[1..3] at 10.0.0.[1..3]
+ensemble main on zk* { packaging = tarball  version = 3.9.7 }
+`;
 
 async function resultOf(text: string) {
   return (await compile({ files: { "cluster.mesos": text }, before: { "cluster.mesos": before } })).result;

@@ -29,7 +29,7 @@ function risksOf(source: string): readonly string[] {
 test("an unsafe example is detected", () => {
   const source = `cluster c { os = debian13  firewall = nftables }
 node z[1..3] at 10.0.0.[1..3]
-ensemble main on z* { packaging = tarball  version = 3.8.0  user = root }
+ensemble main on z* { packaging = tarball  version = 3.8.0  user = root  forceSnapshotSync = true }
 client solr at 10.30.0.0/24`;
   expect(risksOf(source)).toEqual(["runs-as-root", "version-vulnerable", "the firewall blocks status"]);
   expect(risksOf(source.replace(/\{ packaging.*/, "{ forceSnapshotSync = true }"))).toContain("the system's package");
