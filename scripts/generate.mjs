@@ -7,7 +7,7 @@ import { readDeclarations } from "./declarations.mjs";
 import { formatted } from "./format.mjs";
 import { formatFiles } from "./formats.mjs";
 import { grammarFiles } from "./grammar.mjs";
-import { loadClassFiles } from "./load-class.mjs";
+import { javaClassFiles } from "./java-classes.mjs";
 import { schemasIn } from "./schemas.mjs";
 import { settingsValidatorFiles } from "./settings-validator.mjs";
 import { readYaml, wrappedSchemas } from "./targets.mjs";
@@ -61,7 +61,7 @@ function loaders(list, type, folder, prefix = "") {
 const lists = {
   ...formatFiles,
   ...grammarFiles,
-  ...loadClassFiles,
+  ...javaClassFiles,
   ...settingsValidatorFiles,
 
   "src/compiler/checks/list.generated.ts": (list) => {

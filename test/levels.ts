@@ -305,8 +305,12 @@ const areaParts: readonly Part[] = [
   {
     name: "lost-writes",
     contents: "ZooKeeper's defects that lose writes, with and without the generated settings",
-    area: ["targets/zookeeper/{target.yaml,options/storage.yaml}", "src/compiler/link/roles/derive.ts"],
-    ...scenarios("damaged-acls lost-writes"),
+    area: [
+      "targets/zookeeper/{target.yaml,options/storage.yaml}",
+      "src/compiler/link/roles/derive.ts",
+      `${treeScripts}/exit/**`,
+    ],
+    ...scenarios("damaged-acls full-disk lost-writes"),
   },
   {
     name: "clients",

@@ -1092,6 +1092,19 @@ messages:
     cause: ZooKeeper can't write to its data directories, or one of them contains files that belong in the other
     help: Check that the service's user owns them. In the log, the next exception names the directory
 
+  - text: "mesosc: exiting after a failed write to the transaction log: …No space left on device"
+    cause: the disk of the transaction log is full, so the server exits to keep that log intact
+    help: >-
+      Free some space. The server then recovers by itself, unless it has `restart = no`. Set `autopurge.purgeInterval` to
+      delete old snapshots and logs
+
+  - text: "mesosc: exiting after a failed write to the transaction log: …"
+    status: 74
+    cause: the server can't write to its transaction log, so it exits to keep that log intact
+    help: >-
+      Check the free space, the quota and the owner of its data directories, and `dmesg` for disk errors. Once it can write,
+      the server recovers by itself, unless it has `restart = no`
+
   - text: Severe unrecoverable error, …
     inconclusive: true
     cause: the server stopped because one of its components failed, usually while writing to disk

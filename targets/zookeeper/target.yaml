@@ -75,7 +75,8 @@ definitions:
     - *reserved-log-size
     - *reserved-log-backups
     - { name: JAVA, instead: "jvm { home = … }" }
-  - &no-heap-dump [-XX:HeapDumpPath=/dev/null]
+  - &java-agent -javaagent:/run/mesosc/exit-on-log-error.jar
+  - &zkserver-own-words [-XX:HeapDumpPath=/dev/null, *java-agent]
   - &jvmflags { variable: JVMFLAGS, last: true }
   # The start scripts enable JMX, which listens on a random port of every address even if it accepts only local clients.
   # `JMXLOCALONLY` applies if the cluster file overrides `JMXDISABLE`.
@@ -1815,7 +1816,7 @@ packagings:
         - { name: JAVA, instead: "jvm { home = … }" }
         - { name: CLASSPATH }
       scriptJvmOptions: [*jvmflags, *local-jmx, *remote-jmx]
-      ownJvmWords: *no-heap-dump
+      ownJvmWords: *zkserver-own-words
       startWords:
         - -Dcom.sun.management.jmxremote.local.only=${JMXLOCALONLY}
         - -XX:+HeapDumpOnOutOfMemoryError
@@ -1941,7 +1942,7 @@ packagings:
         - "{prefix}/share/zookeeper/*"
         - "{prefix}/conf"
       scriptJvmOptions: *zkserver-jvm-options
-      ownJvmWords: *no-heap-dump
+      ownJvmWords: *zkserver-own-words
       heapSince: 3.5.0
       startWords:
         - -Dcom.sun.management.jmxremote.local.only=${JMXLOCALONLY:-false}
@@ -2010,7 +2011,7 @@ packagings:
       reservedVariables: *kafka-reserved-variables
       scriptJvmOptions: *kafka-jvm-options
       startWords: *kafka-jvm-arguments
-      ownJvmWords: [-XX:InitialHeapSize=512m]
+      ownJvmWords: [-XX:InitialHeapSize=512m, *java-agent]
       scriptVariables: *kafka-script-variables
   kafka:
     - sources:
@@ -2061,7 +2062,7 @@ packagings:
       reservedVariables: *kafka-reserved-variables
       scriptJvmOptions: *kafka-jvm-options
       startWords: *kafka-jvm-arguments
-      ownJvmWords: [-XX:InitialHeapSize=512m]
+      ownJvmWords: [-XX:InitialHeapSize=512m, *java-agent]
       scriptVariables: *kafka-script-variables
       classpath: ["{prefix}/libs/*", "{prefix}/support-metrics-*"]
       prefix:
@@ -2148,7 +2149,7 @@ packagings:
         - { by: command-line, alters: [words] }
       reservedVariables: *zkserver-reserved-variables
       scriptJvmOptions: *zkserver-jvm-options
-      ownJvmWords: *no-heap-dump
+      ownJvmWords: *zkserver-own-words
       startWords:
         - -Dcom.sun.management.jmxremote.local.only=${JMXLOCALONLY:-false}
         - -XX:+HeapDumpOnOutOfMemoryError
@@ -2221,7 +2222,7 @@ packagings:
         - { by: command-line, alters: [words] }
       reservedVariables: *zkserver-reserved-variables
       scriptJvmOptions: *zkserver-jvm-options
-      ownJvmWords: *no-heap-dump
+      ownJvmWords: *zkserver-own-words
       scriptVariables:
         - SERVICE
         - RELEASE
@@ -2297,5 +2298,6 @@ packagings:
         - { by: file, alters: [white-space-around] }
       propertyTransport:
         - { by: command-line }
+      ownJvmWords: [*java-agent]
       reservedVariables:
         - { name: CLASSPATH, instead: "jvm { classpath = […] }" }

@@ -5,6 +5,7 @@ import { groupBy } from "../../support/group-by.ts";
 import { memoizeText } from "../../support/memoize.ts";
 import { maskPasswordsInFile } from "../../support/plain-passwords.ts";
 import { mask } from "../../support/secret.ts";
+import { libraryDirectory } from "../generate/library.ts";
 import type { ClusterTrees, NodeTree, TreeFile } from "../generate/tree.ts";
 import { collapseRanges, compareNames } from "../link/names/collapse-ranges.ts";
 import { printClientFacts, printServiceFacts } from "./snapshot-facts.ts";
@@ -125,8 +126,11 @@ function entriesOf(tree: NodeTree, host: Host, shown: (file: TreeFile) => string
   const fileEntry = (file: TreeFile): Entry => {
     const { kind, path, mode, owner, group, isLibrary } = file;
     const details = kind === "link" ? "" : `${mode.toString(8).padStart(4, "0")} ${owner}:${group}`;
-    if (isLibrary === true) return entry("library", path, details);
-    return entry(kind, path, details, shown(file), serviceOf(file, tree));
+    const service = serviceOf(file, tree);
+    if (isLibrary !== true) return entry(kind, path, details, shown(file), service);
+    // Most libraries are shared, but zookeeper-java-agent.sh is listed under zookeeper.
+    const isOwn = service !== undefined && path.startsWith(`${libraryDirectory}${service}-`);
+    return entry("library", path, details, "", isOwn ? service : undefined);
   };
   const services = record.services.map((service) =>
     entry("service", service.name, service.release, printServiceFacts(service), service.name),

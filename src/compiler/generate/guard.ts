@@ -23,11 +23,12 @@ interface Context {
   readonly quoter: Quoter;
 }
 
-/** The guard and its library, if the service has state. `drafts` are the daemon's files. */
+/** The guard and its libraries, if the service has state. `drafts` are the daemon's files. */
 export function guardFiles(installation: Installation, service: Service, drafts: readonly Draft[]): Draft[] {
   if (service.stateDirectories === undefined) return [];
   const { member } = installation;
   const { guard } = member.init;
+  const hasJavaAgent = member.role.kind === "ensemble";
 
   function write(quoter: Quoter): string {
     quoter.addOrigin({ kind: "written", span: member.role.span });
@@ -40,6 +41,7 @@ export function guardFiles(installation: Installation, service: Service, drafts:
       directories: directories.map((directory, index) => createDirectoryView(directory, index, context)),
       files: directories.flatMap((directory, index) => createFileViews(directory, index, context)),
       createsUser: service.createsUser === true,
+      hasJavaAgent,
       takeover: createTakeoverViews(service, context),
     });
   }
@@ -47,7 +49,9 @@ export function guardFiles(installation: Installation, service: Service, drafts:
   const facts = { path: guardPath(service.name), reader: "shell" } as const;
   // The path has no placeholders to fill.
   const metadata = draftMetadata(facts, member, service.name, (text) => text);
-  return [createDraft(metadata, write), libraryDraft("guard.sh", readLibrary(guard), member, service.name)];
+  const files = [createDraft(metadata, write), libraryDraft("guard.sh", readLibrary(guard), member, service.name)];
+  if (hasJavaAgent) files.push(libraryDraft("zookeeper-java-agent.sh", readJavaAgent(guard), member, service.name));
+  return files;
 }
 
 /** The command that a guard recommends after a refusal. */
@@ -55,8 +59,9 @@ export function startCommandOf({ start = "service {service} start" }: InitTarget
   return start.replaceAll("{service}", service);
 }
 
-/** Cached, because `code` is a getter that reads the files on each access. */
+/** Cached, because these getters read the files on each access. */
 const readLibrary = memoize(({ code }: GuardSource) => code);
+const readJavaAgent = memoize(({ exitOnLogError }: GuardSource) => exitOnLogError);
 
 /**
  * At each start, the script sets `variable` to the directory that it reads from `file` (under `key`), or else to `otherwise`.

@@ -19,6 +19,7 @@ const backup = {
 /** The parts of the scripts in generated trees. After a change, even of a comment, the next rollout updates every host. */
 export const libraryParts = {
   log: ["log/log.sh"],
+  exitOnLogError: partsIn("exit", "jar.generated unpack"),
   guard: ["lib/mounts.sh", "lib/user.sh", "guard/guard.sh"],
   zookeeperBackup: [...backup.before, ...backup.daemons.zookeeper, ...backup.after],
   masterBackup: [...backup.before, ...backup.daemons["mesos-master"], ...backup.after],
@@ -35,10 +36,11 @@ export function assembleGuardLibrary(read: Read): string {
 ${joinParts(libraryParts.guard, read)}`;
 }
 
-export function assembleLogLibrary(read: Read): string {
+/** A library that is run as a script. */
+export function assembleScript(name: "log" | "exitOnLogError", read: Read): string {
   return `#!/bin/sh
 # ${generatedHeader}
-${joinParts(libraryParts.log, read)}`;
+${joinParts(libraryParts[name], read)}`;
 }
 
 /** The backup scripts of all daemons in one file, which a rollout can replace atomically. */

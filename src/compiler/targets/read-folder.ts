@@ -4,7 +4,7 @@ import type { Disk } from "../../support/disk.ts";
 import { withUnixLines } from "../text/decode.ts";
 import { tryTo } from "../../support/try-to.ts";
 import type { Source } from "../text/source.ts";
-import { assembleBackupLibrary, assembleGuardLibrary, assembleLogLibrary } from "./host-scripts.ts";
+import { assembleBackupLibrary, assembleGuardLibrary, assembleScript } from "./host-scripts.ts";
 import type { RawTarget, RawTargets } from "./target-files.ts";
 import type { Template } from "./target.ts";
 
@@ -82,10 +82,13 @@ export function readTargetFolder(
       get code() {
         return assembleGuardLibrary(hostPart);
       },
+      get exitOnLogError() {
+        return assembleScript("exitOnLogError", hostPart);
+      },
     },
     log: {
       get code() {
-        return assembleLogLibrary(hostPart);
+        return assembleScript("log", hostPart);
       },
     },
     firewall: {

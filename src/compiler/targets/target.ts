@@ -396,6 +396,8 @@ export interface GuardSource {
   readonly values: Template;
   /** The library, which is the same for all services. */
   readonly code: string;
+  /** The library that unpacks the Java agent of ZooKeeper's servers: targets/runtime/host/exit. */
+  readonly exitOnLogError: string;
 }
 
 /** The library that hides a service's log file from other users, and limits its size: targets/runtime/host/log. */

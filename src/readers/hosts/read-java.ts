@@ -76,12 +76,13 @@ function findNonDefaultJava({ service, hostFiles, environment }: DaemonDraft): s
 }
 
 function readJvmWords(daemon: DaemonDraft, scriptWords: readonly string[]): readonly Traced[] {
-  const { jvm: genericWords, command } = daemon.layoutMatch;
+  const { jvm: genericWords, command, layout } = daemon.layoutMatch;
   // With the generic packaging, the command has all arguments. They count as secret if only its owner can read the command's
   // file. With the others, `addReserved` applies that rule to the file of each variable.
   if (genericWords !== undefined) {
     if (command !== undefined) noteSecret(daemon, "jvm", command.file);
-    return traceInCommand(daemon, [...genericWords, ...scriptWords]);
+    const words = [...genericWords, ...scriptWords].filter((word) => layout.ownJvmWords?.includes(word) !== true);
+    return traceInCommand(daemon, words);
   }
   readLogging(daemon);
   readScriptVariables(daemon);

@@ -52,6 +52,7 @@ function generatedCode(): Readonly<Record<HostScriptName, string>> {
       .map((site) => reveal(buildListScript(site)).replace(hostScript("copies"), ""))
       .join(""),
     guard: valuesIn("zookeeper-guard", "guard"),
+    exitOnLogError: valuesIn("zookeeper-guard", "exitOnLogError"),
     zookeeperBackup: valuesIn("zookeeper-backup", "zookeeperBackup"),
     masterBackup: valuesIn("mesos-master-backup", "masterBackup"),
   };

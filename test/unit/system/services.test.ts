@@ -384,6 +384,9 @@ describe.each(Object.entries(inits))("on %s", (os, { init, enabled, disabled }) 
         stateDirectories === undefined ? [] : [`0644 root /etc/mesosc/${name}-guard.sh`],
       ),
       ...(daemon.services.some((each) => each.stateDirectories) ? ["0644 root /etc/mesosc/lib/guard.sh"] : []),
+      ...(daemon.services.some(({ name }) => name === "zookeeper")
+        ? ["0644 root /etc/mesosc/lib/zookeeper-java-agent.sh"]
+        : []),
       ...(init === "systemd" ? [] : ["0644 root /etc/mesosc/lib/log.sh"]),
       ...daemon.services.flatMap(({ name, createsUser }) =>
         createsUser && init === "systemd" ? [`0644 root /etc/systemd/system/mesosc-${name}-user.service`] : [],
