@@ -1,6 +1,7 @@
 // Fixes that declare a missing cluster, node, ensemble or masters.
 import { basename } from "node:path";
 import type { Analysis } from "../../../compiler/analysis.ts";
+import { currentVersion } from "../../../compiler/checks/versions/lifecycle.ts";
 import type { Diagnostic, Edit, Fix } from "../../../compiler/diagnostics/code.ts";
 import {
   emptySelector,
@@ -92,8 +93,16 @@ function roles(kind: "ensemble" | "masters", head: string, analysis: Analysis): 
     (each) => each.kind === "ensemble" || each.kind === "masters",
   );
   const usual = others.length === 0 && partner?.kind !== kind ? partner?.selector : undefined;
-  const selectors = usual === undefined ? [""] : [spanText(usual.span), ""];
-  return selectors.map((selector) => ({ kind, lines: [`${head} on ${selector}`] }));
+  const blocks = kind === "ensemble" ? ["", ...tarballBlock(analysis)] : [""];
+  const endings = usual === undefined ? [] : blocks.map((block) => spanText(usual.span) + block);
+  return [...endings, ""].map((ending) => ({ kind, lines: [`${head} on ${ending}`] }));
+}
+
+/** Where the operating system's package is unsafe, an ensemble without a block is an error, so only this variant is offered. */
+function tarballBlock({ targets }: Analysis): readonly string[] {
+  const target = [...targets.daemons.values()].find(({ role }) => role === "ensemble");
+  const version = target && currentVersion(target);
+  return version === undefined ? [] : [` { packaging = tarball  version = ${version} }`];
 }
 
 /** Without `at`, a node's name is its address, so an invented name would compile. */

@@ -19,14 +19,6 @@ async function declareOperators(writer: Writer, uses: string): Promise<void> {
   await writer.complete("uses", { 0: `[${uses}]` });
 }
 
-async function chooseVersion(writer: Writer): Promise<void> {
-  writer.moveTo(/ensemble main.*/, " {}");
-  writer.moveTo(/ensemble main.*\{/);
-  await writer.complete("packaging", { 0: "tarball" });
-  writer.moveTo(/tarball/, "  ");
-  await writer.complete("version", { 0: "3.9.7" });
-}
-
 const steps: Readonly<Record<string, readonly [example: string, write: (writer: Writer) => Promise<unknown>]>> = {
   "ensemble-starter": [
     ensemble,
@@ -49,7 +41,11 @@ const steps: Readonly<Record<string, readonly [example: string, write: (writer: 
       await writer.complete("debian13");
       writer.moveTo(/debian13/, "  ");
       await writer.complete("firewall", { 0: "nftables" });
-      await chooseVersion(writer);
+      writer.moveTo(/ensemble main.*/, " {}");
+      writer.moveTo(/ensemble main.*\{/);
+      await writer.complete("packaging", { 0: "tarball" });
+      writer.moveTo(/tarball/, "  ");
+      await writer.complete("version", { 0: "3.9.7" });
       writer.moveTo(/$/, "\n");
       await writer.complete("client", { 1: "app", 0: "10.30.0.0/24 {}" });
       writer.moveTo(/client app.*\{/);
@@ -72,8 +68,7 @@ const steps: Readonly<Record<string, readonly [example: string, write: (writer: 
       await writer.complete("masters", { 0: "m*" });
       await writer.fix("Declare `node m[1..3] at …`");
       writer.fill("10.0.0.[11..13]");
-      await writer.fix("Declare `ensemble main on m*`");
-      await chooseVersion(writer);
+      await writer.fix("Declare `ensemble main on m* { packaging = tarball  version = 3.9.7 }`");
       writer.moveTo(/node m.*/, "\n");
       await writer.complete("node", { 1: "a[1..20]", 0: "10.0.0.[21..40]" });
       writer.moveTo(/$/, "\n");
