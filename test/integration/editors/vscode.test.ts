@@ -262,9 +262,7 @@ describe.skipIf(!isInstalled)("VS Code", () => {
     await press("Tab");
     await page.keyboard.insertText("10.9.0.0/24");
     await press("Escape", "Control+Home", "ArrowDown", "ArrowDown", "End");
-    await page.keyboard.insertText(" { ");
-    await page.keyboard.insertText(" }");
-    await press("ArrowLeft", "ArrowLeft");
+    await press("ArrowLeft", "ArrowLeft", "Space", "Space");
     await complete("open_fi", "open_files");
     await page.keyboard.insertText("4096");
     await press("Escape", "End", "ArrowLeft", "ArrowLeft", "Space");
@@ -285,7 +283,7 @@ describe.skipIf(!isInstalled)("VS Code", () => {
       .toBe(`cluster zk { os = debian13  firewall = nftables }
 node zk[1..3] at 10.0.0.[1..3]
 node m[1..3] at 10.0.1.[1..3]
-ensemble main on zk* { service { open_files = 4096  MemoryMax = 8GB } }
+ensemble main on zk* { packaging = tarball  version = 3.9.7  service { open_files = 4096  MemoryMax = 8GB } }
 masters on m*
 client app at 10.30.0.0/24 { zk = main/app }
 client operators at 10.9.0.0/24 { uses = [main, masters] }`);

@@ -164,7 +164,7 @@ describe.skipIf(lacks("chromium"))("the website", () => {
     const page = await openPlayground();
     await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
     const cluster = (password: string): string =>
-      `cluster c { os = debian12  firewall = none }\nnode z[1..3] at 10.1.0.[1..3]\nensemble main on z* { environment { DB_PASSWORD = "${password}" } }`;
+      `cluster c { os = debian12  firewall = none }\nnode z[1..3] at 10.1.0.[1..3]\nensemble main on z* { packaging = tarball  version = 3.9.7  environment { DB_PASSWORD = "${password}" } }`;
     async function replaceText(text: string): Promise<void> {
       await page.locator(".cm-content").click();
       await page.keyboard.press("Control+a");

@@ -7,6 +7,7 @@ import { ownPortsOn } from "../../../src/compiler/model/network/connections.ts";
 import { noSettings } from "../../../src/compiler/settings/settings.ts";
 import { mesosc } from "../../helpers/cli.ts";
 import { analysisOf } from "../../helpers/analyze.ts";
+import { pages } from "../../helpers/doc-pages.ts";
 
 const root = join(import.meta.dirname, "../../..");
 
@@ -46,6 +47,15 @@ test("the examples in the documentation and on the website are safe", () => {
   // The tutorial ends with the walkthrough's cluster. The page shows this diagnostic, and warns against deploying it.
   expect(risks).toEqual(["docs/tutorial.md: version-vulnerable"]);
   expect(readFileSync(join(root, "docs/tutorial.md"), "utf8")).toContain("**don't deploy it**");
+});
+
+// docs.test.ts runs the examples that start with a file's name.
+test("the other complete examples have no errors", () => {
+  const manual = pages.map((page) => readFileSync(join(root, page), "utf8")).join("\n");
+  const sources = manual.match(/(?<=^```mesos\n)cluster [^]*?(?=^```)/gm) ?? [];
+  const diagnostics = sources.flatMap((source) => analysisOf(source, { settings: noSettings }).diagnostics);
+  expect(sources).not.toEqual([]);
+  expect(diagnostics.filter(({ code }) => code.severity === "error").map(({ code }) => code.code)).toEqual([]);
 });
 
 test.each(["init", "init --for zookeeper", "init --for solr,prometheus"])(
