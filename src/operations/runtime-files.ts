@@ -23,7 +23,10 @@ const rollout = [
     "rollout",
     "init boot predecessor launchers handover logs credentials health stalled-log digests masters lock history probe gather",
   ),
-  ...partsIn("rollout", "files data move compare await retire backup change rollback bundles scripts firewall"),
+  ...partsIn(
+    "rollout",
+    "files data move compare await retire backup find-archives change rollback bundles scripts firewall",
+  ),
   ...partsIn("rollout", "install restore-epoch restore-stage restore restore-undo maintenance"),
 ];
 

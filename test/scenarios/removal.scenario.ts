@@ -67,7 +67,7 @@ scenario("reinstalled servers without a state file are reminded of their backups
   await shell(z3, "rm /backup/*.tar");
   await run.checkout.run("rm -r out out.deployed");
   const review = await run.checkout.rollOut(baseline, "--dry-run");
-  assert.include(review.output, "starts without data, but there are backups of it on z1 and z2.");
+  assert.include(review.output, "would start without data, but there are backups of it on z1 and z2.");
   assert.isFalse(isListening(z1));
   for (const host of run.servers) await shell(host, "mv /root/mesosc /var/lib; mv /root/version-2 /var/lib/zookeeper");
   await assertFinishes(run, baseline);

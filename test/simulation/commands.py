@@ -455,6 +455,15 @@ class Shell:
         if not (yield from self.take_backup(service)):
             raise ExitError(1, "mesosc: can't write the archive.")
 
+    def do_find_archives(self, _cluster: str, ensemble: str, *_: str) -> None:
+        """The model has one backup directory, and one ensemble."""
+        host, service = self.host, self.world.masters.name if ensemble == "masters" else "zookeeper"
+        if host.lacks_backup_disk:
+            self.lines.append("unreadable /backup is not mounted")
+        else:
+            self.lines += [f"newest {each.path}" for each in host.archives if each.service == service][-1:]
+        self.lines.append("end")
+
     def has_last_backup(self, service: Service) -> bool:
         return service.name in self.variables.get("last_backups", "").split()
 
@@ -519,7 +528,6 @@ class Shell:
 
     def do_probe(self, name: str) -> Waiting[None]:
         service = self.host.service(name)
-        self.report_fact(service, "archives" if self.variables.get("archives") and service.archived else "")
         if (yield from self.is_busy(5)):
             self.lines.append(f"report {name} status busy")
             self.report_host(service)

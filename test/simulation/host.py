@@ -298,6 +298,7 @@ class Host:
     rejects_bundles: bool = False
     """The activation of a bundle fails."""
     rejects_backups: bool = False
+    lacks_backup_disk: bool = False
     """The directory for backups is full."""
     archives: list[Archive] = field(default_factory=list)
     restart_delay: float = 20

@@ -94,10 +94,6 @@ class Operator:
         if not self.world.violations and not (last.status and MANUAL in last.output):
             self.world.violate("no safe stop", f"exit status {last.status}, without the general message: {last.output}")
 
-    def is_warned_of_backups(self) -> bool:
-        """That is only a warning, so an operator who reads no review starts an empty ensemble."""
-        return "but there are backups of it" in self.run(Flags(check=True, title="dry run")).output
-
     def follow_advice(self, run: Invocation, history: Sequence[str]) -> Flags:
         """Follows the advice in the summary, but never overrides a safety check. Returns the flags for the next run.
 
@@ -183,7 +179,7 @@ class Operator:
         if copy is None:
             world.log(f"{self.name} finds no copy")
             procedures.start_empty(self)
-            return {"mesosc_full_restart": world.ensemble.name}
+            return {"mesosc_full_restart": world.ensemble.name, "mesosc_start_empty": "main"}
         world.log(f"{self.name} restores {copy}")
         world.ensemble.backup, world.ensemble.may_rewind = copy.writes, True
         variables: dict[str, object] = {}

@@ -656,7 +656,7 @@ export const regressions: readonly Regression[] = [
       "imported, servers: 2 stay, 1 join, 1 leave / plan / leader 6 / s1 crashes before the probe of zookeeper on s2 in the check after the start of zookeeper on j1 / repeat",
     ],
   },
-  // Without a state file, a reinstalled server started empty, and nothing mentioned its backups.
+  // Without a state file, a reinstalled server started empty beside its backups.
   {
     fix: "unused_backups",
     scenarios: [

@@ -12,6 +12,7 @@ if TYPE_CHECKING:
     from .session import Session
 
 READING = (
+    "find_archives",
     "gather",
     "preflight",
     "probe",

@@ -30,6 +30,8 @@ interface Event {
   readonly dataIds?: Readonly<Record<string, string>>;
   /** The hosts that lose their services, data and records before the run. */
   readonly reinstalled?: readonly string[];
+  /** Those of them that keep their ZooKeeper data, as on a separate disk. */
+  readonly keptData?: readonly string[];
   /** How many of the masters that are elected next never read the registry. */
   readonly stalls?: number;
   /** The hosts whose master is stopped, and loses its log. */
@@ -1040,13 +1042,6 @@ const cases: Readonly<Record<string, Case>> = {
     [backedUp, { source: cluster(`${backup()}  maxClientCnxns = 99`) }],
     { ...restarted, archives: [] },
   ],
-  "the summary of an empty start beside backups names the restore": [
-    [deployed, { source: moved }, { source: moved, by: "bob", reinstalled: ["z1", "z2", "z3"] }],
-    {
-      status: 0,
-      ...saying("zookeeper has started without data. Its earlier backups on z1, z2 and z3 are never pruned."),
-    },
-  ],
   "a data move begins with a backup, although the same change adds `backup`": [
     [deployed, { source: moved }],
     { ...restarted, archives: archives("data-move"), ...saying("before the data move: z1:/backup/") },
@@ -1351,7 +1346,7 @@ const cases: Readonly<Record<string, Case>> = {
       {
         source: cluster("", "c", "z4 at 10.0.0.4"),
         hosts: { z1: { has_ssh: false } },
-        variables: { mesosc_unsafe: true, mesosc_down: "10.0.0.1" },
+        variables: { mesosc_unsafe: true, mesosc_down: "10.0.0.1", mesosc_start_empty: "main" },
       },
     ],
     refused("zookeeper starts without the data of main on z1"),
@@ -1391,7 +1386,7 @@ const cases: Readonly<Record<string, Case>> = {
   "a minority with the data doesn't start": [[deployed, abandoned, onOneFormerHost], refused("run `mesosc restore`")],
   "nor does a majority while a former member is unreachable": [
     [...withoutMasters, { source: `${cluster()}masters on z*`, hosts: z3IsOff }],
-    refused("z3 can't be reached. Repair the connection, or declare another host"),
+    refused("z3 can't be reached. Repair the connection, and run"),
   ],
   "fewer servers than before don't start": [
     [deployed, abandoned, { source: cluster("", "c", "z1 at 10.0.0.1") }],

@@ -323,10 +323,6 @@ class Simulation:
                 self.operator = self.checkout("bob", source, "" if reaction == "no-state" else self.committed_state)
         except CompileError:
             self.operator.source = change.after
-        if reaction == "no-state" and change.has_backup and self.operator.is_warned_of_backups():
-            repair(self.world)
-            self.world.clock.sleep(150)
-            self.operator.follow_advice(self.operator.runs[-1], [change.after])
         self.operator.run()
         self._await_rival()
 

@@ -96,7 +96,10 @@ class Case:
             service.data = replace(service.data, id=data_id)
         for host in map(world.host, event.get("reinstalled", ())):
             host.service("zookeeper").stop()
+            data = host.service("zookeeper").data
             host.services, host.machines, host.history = {}, {}, []
+            if host.name in event.get("keptData", ()):
+                host.service("zookeeper").data = data
         for host in event.get("lostLogs", ()):
             world.host(host).service(world.masters.name).stop()
             world.masters.destroy(world.host(host).service(world.masters.name))

@@ -6,6 +6,7 @@ import { lacks } from "../../helpers/needs.ts";
 const gapsByReason = {
   "reports problems as facts, and exits with 0": [
     "failure of drift",
+    "failure of find_archives",
     "failure of gather",
     "failure of preflight",
     "failure of probe",

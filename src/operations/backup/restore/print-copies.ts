@@ -50,7 +50,9 @@ export function printCopies(json: CopiesJson, palette: Palette): string {
 
 /** The source of an interrupted restore is from before that restore too, but is not outdated. */
 function kindOf({ kind, origin, damage, mismatch, side }: CopyJson, isRestoring: boolean): string {
-  const flaws = [isRestoring && origin === "replaced" ? "" : origins[origin], damage === null ? "" : "damaged"];
+  // A backup names this ensemble, so it isn't another one's. It can be from before an empty start.
+  const history = kind === "backup" && origin === "foreign" ? "different history" : origins[origin];
+  const flaws = [isRestoring && origin === "replaced" ? "" : history, damage === null ? "" : "damaged"];
   // Beside the sides, a mismatch would look like a fault, although only the leader's side can lack one.
   const agreement = side === null ? mismatch && "disagrees with its leader" : `side ${side}`;
   return [kinds[kind], ...flaws, agreement].filter(Boolean).join(", ");

@@ -13,6 +13,7 @@
 #   gather …                       takes the lock, and gathers facts (gather.sh)
 #   preflight                      runs the preflight script on standard input (gather.sh)
 #   probe SERVICE                  reports on a service (probe.sh)
+#   find_archives …                searches for the backups of an ensemble that has no data (find-archives.sh)
 #   test_connections ADDRESS:PORT…   tests whether this host can connect to other masters (lib/reachability.sh)
 #   intend OWNER [NAME ADDRESS]…   records the hosts of a rollout that begins
 #   stop OWNER SERVICE…          * stops services permanently if they still belong to this cluster, and removes their files;

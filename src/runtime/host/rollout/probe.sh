@@ -7,14 +7,12 @@
 #   proves=True   a standby also has to reach its leader
 #   rejoin=True   also check that it could reach its peers after a restart
 #   retained=True   check its data and its peers with the stored variables, because it is leaving and has no new ones
-#   archives=GLOB   also report whether such files exist
-#: environment archives patience proves rejoin retained
+#: environment patience proves rejoin retained
 #: reads address data empty identity_pages log_corruption members_leader peer_host peer_tls peers port position probe_seconds
 #: reads records request service sole_page switched_off verified_tls
 #: sets service
 probe() {
   local service=$1
-  [ -z "${archives-}" ] || ! compgen -G "$archives" >/dev/null || report_fact archives
   # The service is `busy` if a change on this host doesn't end within 5 s.
   if is_busy 5; then report_fact status busy && report_host
   elif [ "${retained-}" = True ]; then with_deployed_variables report awaited_state

@@ -44,7 +44,7 @@ const descriptions: Readonly<Record<string, Description>> = {
   skip_backup: ["skip_backup=z2", "take no backup before the change on these nodes, or on `all`"],
   start_empty: [
     "start_empty=main",
-    "start this ensemble, or `masters`, without the data that its hosts kept, and move that data aside",
+    "start this ensemble, or `masters`, without data, despite backups, unreachable members or kept data",
   ],
   tries: ["tries=600", "allow this many seconds for a service to become healthy", ", or three times `initLimit`"],
   unchecked: ["unchecked=marathon", "skip the health checks of these services, and require only a running process"],

@@ -33,8 +33,10 @@ def describe_certain_loss(group: Group, probe_results: Mapping[str, ProbeResult]
         or is_served(probe_results, lost)
     ):
         return ""
+    absent = [host for host, each in voters.items() if not each.is_reached]
+    bring_back = f"First bring back {listed(absent)}, which may have the newest data. " if absent else ""
     return (
-        f"{group.service} has no usable data on {listed(lost)}, so the ensemble can neither form a quorum nor resync. "
+        f"{group.service} has no usable data on {listed(lost)}, so the ensemble can neither form a quorum nor resync. {bring_back}"
         f"If a disk is only missing, put it back. Otherwise, {RESTORE_ADVICE}"
     )
 

@@ -225,19 +225,6 @@ def _changes(member: Member) -> list[str]:
     ]
 
 
-def hosts_with_unused_backups(cluster: Cluster, step: Step) -> list[str]:
-    """The hosts that have archives of an ensemble which this step starts without data.
-
-    For example, all servers were reinstalled, the step is "start z1, z2 and z3", and z1 still has backups. The result is ["z1"].
-    """
-    # The ensemble has data in any other case: the step adds no new members, its hosts kept their data, it requires healthy
-    # members to copy from, or the state file has members.
-    if not step.joins or step.returning or step.needs_count or cluster.plan.group(step.group).existing_members:
-        return []
-    probe_results = {host: cluster.facts_of(host).leftover_data.get(step.service) for host in step.hosts}
-    return [host for host, each in probe_results.items() if each and each.has_archives]
-
-
 def is_due_before_removal(cluster: Cluster, host: str, service: str) -> bool:
     """Whether the host saves its data before a removal.
 

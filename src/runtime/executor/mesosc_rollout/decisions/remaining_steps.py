@@ -21,6 +21,7 @@ from ..inputs.plan import Group, Step
 from ..inputs.state_file import State
 from . import master_logs
 from .election import Election
+from .empty_start import EmptyStart
 from .progress import progress_of
 from .replaced_servers import Overlap, with_fallbacks
 from .restarts import to_restart, to_resync
@@ -48,9 +49,9 @@ class RemainingSteps:
         # 1. The plan's steps get the hosts that haven't taken them. If a new server takes over the ID of one that may still run,
         #    `with_fallbacks` turns the rolling restart into a full one.
         steps = with_fallbacks([self._remaining(step) for step in self.plan.steps], self.cluster, state)
-        # 2. Each group adds what the plan couldn't know.
+        # 2. Each group adds what the plan couldn't know, and must not start empty beside its data.
         for group in self.plan.groups:
-            steps = self._completed_for(group, steps)
+            steps = EmptyStart(self.cluster, group, state).applied_to(self._completed_for(group, steps))
         # 3. The masters' steps protect their replicated log.
         steps = self._with_safe_logs(steps)
         # 4. The steps have their final hosts, so the operator's flags can apply to the first restart of each.

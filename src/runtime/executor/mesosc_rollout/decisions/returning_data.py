@@ -50,7 +50,7 @@ class ReturningData:
         if first is None or not group.voters or group.role in self.cluster.options.names("start_empty"):
             return steps
         self._require_own_data()
-        if self._is_in_service or not self._former:
+        if self._is_in_service or not (self._former or self._has_restored_logs):
             return steps
         problem = "" if self._has_restored_logs else self._problem()
         if problem and not self._deployed and self._is_used_elsewhere():
@@ -250,7 +250,7 @@ class ReturningData:
         """Why a start with the copies could lose acknowledged writes; empty if it can't."""
         group, service = self.group, self.group.service
         if unreachable := [host for host in self.group.voters if host not in self.cluster.facts]:
-            return f"{listed(unreachable)} can't be reached. Repair the connection, or declare another host"
+            return f"{listed(unreachable)} can't be reached. Repair the connection, and [[again]]"
         for host, probe in self._former.items():
             if cause := probe.why_unread(host):
                 return f"its data on {host} can't be checked: {cause}. Correct that, and [[again]]"

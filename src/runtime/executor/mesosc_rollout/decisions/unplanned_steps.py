@@ -15,6 +15,7 @@ from ..base.wording import listed
 from ..cluster.cluster import Cluster, Member
 from ..cluster.membership import quorum_in
 from ..inputs.plan import Group, Step
+from .empty_start import has_data
 from .progress import Progress
 
 
@@ -34,13 +35,15 @@ class UnplannedSteps:
         new = [host for host in todo if not has_state_file and self.cluster.member(group, host).file_state == "new"]
         joining = [host for host in new if host in group.voters or not group.voters]
         unreachable = [host for host in group.voters if host not in self.cluster.reached]
-        if unreachable and (joining or leaving):
+        if unreachable and (leaving or (joining and any(map(has_data, self.cluster.members(group, group.voters))))):
             raise RolloutError(
                 f"The members of {service} change, and {listed(unreachable)} can't be reached. Without a state file, it is "
-                "unknown which members have the data. Repair the connection, or remove the node from the cluster file."
+                f"unknown which members have the data. Bring {listed(unreachable)} back, and [[again]]."
             )
+        # If no voter has data, this is the group's first start, and `EmptyStart` decides whether it can do without those hosts.
+        absent = unreachable if joining else []
         # The key "1 0" means that one voter joins and no host leaves. A group without voters has one template, "any".
-        template = group.in_advance.get(f"{len(joining)} {len(leaving)}", group.in_advance.get("any"))
+        template = group.in_advance.get(f"{len(joining) + len(absent)} {len(leaving)}", group.in_advance.get("any"))
         if (
             template is None
             or self._changes_watched_setting(todo)
@@ -49,7 +52,7 @@ class UnplannedSteps:
         ):
             raise RolloutError(f"The steps for {service} depend on the deployed state. [[Replan]].")
         parts = {
-            "staying": [host for host in group.members if host not in new],
+            "staying": [host for host in group.members if host not in new and host not in absent],
             "joining": joining,
             "first": joining[:1],
             "rest": joining[1:],

@@ -67,6 +67,16 @@ class Backup:
 
 
 @dataclass(frozen=True)
+class Archives:
+    """The result of searching a host for the backups of one group."""
+
+    newest: str = ""
+    """The path of the newest archive; empty if none was found."""
+    problem: str = ""
+    """Why the search may have missed some."""
+
+
+@dataclass(frozen=True)
 class RestartProgress:
     """The progress of `mesosc restart` on a host; see maintenance/restart.py."""
 
@@ -211,9 +221,11 @@ class Facts:
     drift: tuple[FileDrift, ...] = ()
     """How the files of the drifted services and bundles differ."""
     leftover_data: Mapping[str, ProbeResult] = field(default_factory=dict)
-    """A probe of each voter that isn't deployed here yet, which shows any data that is left in its directories."""
+    """A probe of each server or master that isn't deployed here yet, which shows any data that is left in its directories."""
+    archives: Mapping[str, Archives] = field(default_factory=dict)
+    """By the name of each group that has no data; see work/archives.py."""
     unrecorded_members: Mapping[str, ProbeResult] = field(default_factory=dict)
-    """A probe of each voter that is in the state file but has no files here, as on a reinstalled host."""
+    """A probe of each server or master that is in the state file but has no files here, as on a reinstalled host."""
     leaving_voter_probe_results: Mapping[str, ProbeResult] = field(default_factory=dict)
     """A probe of each leaving server whose vote the plan needs, unless its health checks are turned off."""
     missed_restore: frozenset[str] = frozenset()

@@ -63,8 +63,6 @@ class ProbeResult:
     """The affected path, or why the state of the data is unknown."""
     data_id: str = ""
     """A label that is stored with the data. Members with different IDs have different histories."""
-    has_archives: bool = False
-    """Whether the host has backups of the service. Only probed before its first start."""
     is_corrupt: bool = False
     """Whether the service is down, and has logged that it can't load its data.
 
@@ -199,7 +197,6 @@ def parse_probe_result(service: str, lines: Sequence[str], time: float) -> Probe
         data=data or "unknown",
         data_detail=detail,
         data_id=value("data-id"),
-        has_archives="archives" in own,
         is_corrupt="corrupt" in own,
         is_log_stalled="log-stalled" in own,
         mismatches=int(value("mismatches")) if value("mismatches").isdecimal() else None,

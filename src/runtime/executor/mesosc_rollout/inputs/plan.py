@@ -56,6 +56,8 @@ class Step(PlannedStep):
     """The hosts that join with the data that they had before their removal."""
     data_id: str = ""
     """The label that is stored with the data of the returning hosts, and identifies its history."""
+    ignored_data: str = ""
+    """With `start_empty`: where the data of the group may still be, as in "there are backups of it on z1"."""
     retained: str = ""
     """The ZooKeeper server that is being replaced, but keeps running because the step needs its vote."""
     record: str = ""

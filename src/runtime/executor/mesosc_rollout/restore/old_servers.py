@@ -15,6 +15,7 @@ from ..base.errors import RolloutError
 from ..base.options import UNKNOWN
 from ..base.wording import listed
 from ..cluster.cluster import Cluster
+from ..decisions.empty_start import may_have_only_data
 from ..inputs.quorum import majority
 from ..inputs.records import Record
 from .restore_plan import RestorePlan
@@ -107,7 +108,8 @@ class OldServers:
         for host in self.out_of_reach():
             risk = self._risk_of_return(host)
             if risk:
-                removal = ", or remove the node from the cluster file for now" if host in self.plan.services else ""
+                is_expendable = host in self.plan.services and not may_have_only_data(self.cluster, host)
+                removal = ", or remove the node from the cluster file for now" if is_expendable else ""
                 raise RolloutError(
                     f"{host} can't be reached. When it is back, it could {risk}. Repair the connection{removal}. "
                     f"If it can never start with its data again, add {suggested_flag('gone', host)}"

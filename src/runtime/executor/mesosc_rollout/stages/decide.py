@@ -16,6 +16,7 @@ from ..cluster.ownership import clones, conflicts
 from ..decisions import former_voters
 from ..decisions.after_restore import mark_late_members, require_finished_restores
 from ..decisions.bundles import BundleChange
+from ..decisions.empty_start import may_have_only_data
 from ..facts.lock import Holder
 from ..inputs.plan import Step
 from ..mesos import jobs
@@ -115,7 +116,9 @@ def _require_usable_hosts(cluster: Cluster) -> None:
     for host in [host for host, each in cluster.facts.items() if each.is_unwritable]:
         gone = flag("gone", cluster.plan.address(host))
         way_out = f"power it off, remove or replace its node in the cluster file, and [[rollout]] with {gone}"
-        next_step = f"repair the disk of {host}, and [[again]]. To give up that host instead, {way_out}"
+        next_step = f"repair the disk of {host}, and [[again]]"
+        if not may_have_only_data(cluster, host):
+            next_step += f". To give up that host instead, {way_out}"
         raise RolloutError(cluster.facts[host].problem, next_step=next_step)
     locks = [each.lock.describe(host) for host, each in cluster.facts.items() if each.lock]
     problems = [each.problem for each in cluster.facts.values() if each.problem]

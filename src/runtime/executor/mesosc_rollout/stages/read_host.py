@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import glob
-import re
 import shlex
 from dataclasses import replace
 from typing import NamedTuple
@@ -14,8 +12,6 @@ from ..facts.facts import Facts, parse_facts
 from ..facts.findings import Results
 from ..hosts.connection import Command
 from ..hosts.host import COMMAND_SECONDS, Host
-from ..inputs.plan import Group
-from ..inputs.records import BUNDLE
 from ..inputs.scripts import ANY_SERVICE
 from ..work.request import Request
 
@@ -51,7 +47,7 @@ def read_host(
         locked.add(host.name)
         facts = parse_facts(host.name, host.compiled.with_current_digests(reply.lines), host.clock.now())
         facts = _with_drift(host, _with_retained(host, facts))
-        return Reading(facts if request.is_restore else _with_undeployed_voters(host, facts), results)
+        return Reading(facts if request.is_restore else _with_undeployed_members(host, facts), results)
     except UnreachableError as error:
         return Reading(Facts(unreachable=str(error)))
 
@@ -66,11 +62,11 @@ def _with_retained(host: Host, facts: Facts) -> Facts:
     )
 
 
-def _with_undeployed_voters(host: Host, facts: Facts) -> Facts:
-    """Probes the voters that don't have mesosc's files. The facts include no probe of them, but they may have data."""
+def _with_undeployed_members(host: Host, facts: Facts) -> Facts:
+    """Probes the servers and masters that don't have mesosc's files. The facts include no probe of them, but they may have data."""
     if facts.lock:
         return facts
-    own = [each for each in host.plan.groups if host.name in each.voters]
+    own = [each for each in host.plan.groups if each.voters and host.name in each.members]
     new = [each for each in own if facts.files.get(each.service) == "new"]
     # A joining host may have data from an earlier membership.
     returning = [
@@ -82,16 +78,9 @@ def _with_undeployed_voters(host: Host, facts: Facts) -> Facts:
     unrecorded = [each for each in new if host.name in each.existing_members]
     return replace(
         facts,
-        leftover_data={each.service: host.probe(each.service, archives=_archives(host, each)) for each in returning},
+        leftover_data={each.service: host.probe(each.service) for each in returning},
         unrecorded_members={each.service: host.probe(each.service) for each in unrecorded},
     )
-
-
-def _archives(host: Host, group: Group) -> str:
-    """A glob for the backups of a server, as `archivePrefix` names them; empty if the cluster file declares no backups."""
-    bundle = host.compiled.record(host.name, f"{BUNDLE}{group.service}-backup")
-    prefix = re.sub(r"[^A-Za-z0-9_.-]", "_", f"{host.plan.cluster}-{group.role}-{host.name}")
-    return glob.escape(f"{bundle.settings['to']}/{prefix}") + "-*.tar" if bundle and not group.is_masters else ""
 
 
 def _with_drift(host: Host, facts: Facts) -> Facts:

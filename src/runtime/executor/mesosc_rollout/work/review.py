@@ -264,6 +264,8 @@ def _effects(cluster: Cluster, work: Work, step: Step, hosts: Sequence[str]) -> 
         yield f"backs up the replicated log on {listed(saving)}"
     if saving := [host for host in hosts if removals.backed_up_at_stop(cluster, step, host)]:
         yield f"backs up the data on {listed(saving)} after the stop"
+    if hosts and step.ignored_data:
+        yield f"starts empty, although {step.ignored_data}"
     if returning := [host for host in hosts if host in step.returning]:
         yield f"starts with the data that is on {listed(returning)}"
     if late := [h for h in hosts if h in step.resync and step.service in cluster.facts_of(h).missed_restore]:

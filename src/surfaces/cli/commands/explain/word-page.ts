@@ -55,7 +55,7 @@ const procedureDocs = {
   restore:
     "Replaces the data of a whole ensemble with a backup. The ensemble is unavailable meanwhile, and all writes since the backup are lost, so prefer a resync while a majority is healthy.",
   "start-empty":
-    "Starts a ZooKeeper ensemble without its data, when no server and no backup has a usable copy. A rollout never does that by itself, because the data may only be on a missing disk.",
+    "Starts a ZooKeeper ensemble without its data, when no server and no backup has a usable copy. A rollout refuses to do that by itself if a host has backups of the ensemble, or if the data may be on a missing disk or an unreachable host.",
   "restore-masters":
     "Recovers Mesos masters that have lost the majority of their replicated logs, which hold the registry of agents, quotas, weights and maintenance schedules. Every master gets a copy of the best remaining log.",
 };
