@@ -215,10 +215,10 @@ const areaParts: readonly Part[] = [
     area: [
       "src/operations/{logs,status}/**",
       "targets/zookeeper/messages.yaml",
-      `${host}/{relay.sh,lib/logs.sh,rollout/diagnose.sh,rollout/logs.sh}`,
+      `${host}/{relay.sh,lib/logs.sh,lib/log-writes.sh,rollout/diagnose.sh,rollout/logs.sh}`,
     ],
     ...scenarios(
-      "causes counters diagnosis diverged init-limit logged-trouble remedies stalled-log verdict writes wrong-checkout",
+      "causes counters diagnosis disk-full-unprotected diverged init-limit logged-trouble remedies stalled-log verdict writes wrong-checkout",
     ),
   },
   {

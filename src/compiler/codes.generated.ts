@@ -68,6 +68,7 @@ export const knownCodes = indexCodes<KnownCode>([
   { code: "service-unregistered", layer: "status", severity: "error" },
   { code: "status-unknown", layer: "status", severity: "warning" },
   { code: "writes-stalled", layer: "status", severity: "error" },
+  { code: "log-write-failed", layer: "status", severity: "error" },
   { code: "log-stalled", layer: "status", severity: "error" },
   { code: "gc-constant", layer: "status", severity: "error" },
   { code: "request-backlog", layer: "status", severity: "error" },

@@ -17,7 +17,7 @@ const preflight = [
 
 const rollout = [
   ...partsIn("lib", "mounts storage processes sockets addresses services packages requests tools archives logs"),
-  ...partsIn("lib", "reachability user"),
+  ...partsIn("lib", "log-writes reachability user"),
   ...loadCheck,
   ...partsIn(
     "rollout",
@@ -37,7 +37,11 @@ export const hostScriptParts = {
   preflight,
   standalonePreflight: [...preflight, "preflight/by-hand.sh"],
   collector: [...partsIn("lib", "processes sockets tools archives logs"), "collect.sh"],
-  relay: [...partsIn("lib", "addresses reachability requests sockets tools"), "relay.sh", "resources.sh"],
+  relay: [
+    ...partsIn("lib", "addresses reachability requests sockets tools processes logs log-writes"),
+    "relay.sh",
+    "resources.sh",
+  ],
   copies: [
     ...partsIn("lib", "mounts requests"),
     "backup/archive.sh",

@@ -1109,8 +1109,8 @@ messages:
     inconclusive: true
     cause: the server stopped because one of its components failed, usually while writing to disk
     help: >-
-      The exception that follows shows the reason. If the disk is full, free some space and start the server. Set
-      `autopurge.purgeInterval` to delete old snapshots
+      The exception that follows shows the reason. If the disk is full, free some space. If the server has kept running
+      after a failed write, restart one server at a time, as `mesosc explain log-write-failed` describes
 
   - text: CRC check failed
     cause: a file in the data directory is corrupt
@@ -1583,7 +1583,9 @@ messages:
 
   - text: No space left on device
     cause: a disk that ZooKeeper writes to is full
-    help: Free some space and start the server if it is down. Set `autopurge.purgeInterval` to delete old snapshots
+    help: &free-space >-
+      Free some space, and start the server if it is down. If it has kept running, its transaction log may be damaged: restart
+      one server at a time, as `mesosc explain log-write-failed` describes. Set `autopurge.purgeInterval` to delete old snapshots
 
   - text: "FileNotFoundException: …/version-2/… (Permission denied)"
     cause: the data directory contains files owned by another user, often because the server was once started as root
@@ -2775,15 +2777,15 @@ messages:
 
   - text: "java.io.IOException: No space left on device"
     cause: a disk that ZooKeeper writes to is full
-    help: Free some space and start the server if it is down. Set `autopurge.purgeInterval` to delete old snapshots
+    help: *free-space
 
   - text: "java.io.FileNotFoundException: … (No space left on device)"
     cause: a disk that ZooKeeper writes to is full
-    help: Free some space and start the server if it is down. Set `autopurge.purgeInterval` to delete old snapshots
+    help: *free-space
 
   - text: "java.nio.file.FileSystemException: …: No space left on device"
     cause: a disk that ZooKeeper writes to is full
-    help: Free some space and start the server if it is down. Set `autopurge.purgeInterval` to delete old snapshots
+    help: *free-space
 
   - text: Read-only file system
     cause: a file system that the service writes to is read-only, usually because the kernel has found disk errors

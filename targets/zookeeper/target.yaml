@@ -1093,6 +1093,9 @@ status:
           digestMismatches: zk_digest_mismatches_count
           fsyncs: zk_cnt_fsynctime
           fsyncTime: zk_sum_fsynctime
+          unrecoverableErrors: zk_unrecoverable_error_count
+          flushesBegun: zk_cnt_sync_processor_batch_size
+          flushesEnded: zk_cnt_sync_processor_queue_flush_time_ms
           logQueued: zk_sync_processor_request_queued
           # Unlike the sum of the batch sizes, this also counts the reads that pass through a standalone server's queue.
           logDequeued: zk_cnt_sync_processor_queue_time_ms
@@ -1125,6 +1128,7 @@ status:
       - pages: [mntr]
         tells:
           digestMismatches: zk_digest_mismatches_count_total
+          unrecoverableErrors: zk_unrecoverable_error_count_total
           heapLive: zk_jvm_memory_pool_used_bytes{pool="G1 Old Gen"}
           heapCapacity: zk_jvm_memory_pool_max_bytes{pool="G1 Old Gen"}
       - pages: [mntr]

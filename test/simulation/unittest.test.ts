@@ -17,6 +17,7 @@ test
     "reports_test",
     "session_test",
     "stalled_logs_test",
+    "damaged_logs_test",
     "unloadable_test",
   ])("%s.py passes", (name) => {
   const env = { ...process.env, PYTHONPATH: "src/runtime/executor:test" };

@@ -19,6 +19,22 @@ const wording = {
   message: ({ service, node, problem }: CounterData): string => `${service} on ${node}: ${problem}`,
 };
 
+export const logWriteFailed = declare<CounterData>({
+  code: "log-write-failed",
+  severity: "error",
+  title: "failed write of the transaction log",
+  why: `The server's process has failed to write its transaction log, usually because the disk was full. Unless its service makes it exit, it rejoins the ensemble, and appends to a log that can't be replayed past the failure. Its later writes exist only in memory, so stopping all servers loses them. The server doesn't count toward the fault tolerance, and \`stop\` and \`apply\` refuse to take the ensemble down. \`mesosc status\` exits with 1.
+
+Repair the disk, wait until the ensemble serves, and run \`mesosc restart zookeeper\`. This is safe even if all servers are affected, because each one copies the missing writes from the leader, which restarts last. If a server can't load its log, or skips a gap in it, the restart stops and prints the command that resyncs that server. Only digests show such a gap, so without them, as before ZooKeeper 3.6, resync each affected server in turn with \`mesosc apply --set resync=NODE:SERVICE\`.
+
+An ensemble's only voter has no peer to copy from. Keep it running until it has begun a new \`log.*\` file and completed a newer snapshot, which takes up to \`snapCount\` writes. Then restart it with \`--set unsafe=true\`.
+
+The evidence is the counter of unrecoverable errors in \`mntr\`, since ZooKeeper 3.6, and the server's text log. An error that the text log no longer explains counts as a failed write.`,
+  bad: "ensemble main on a*",
+  good: ["a*", "a*  # mesosc: allow log-write-failed a1 restarts tonight"],
+  ...wording,
+});
+
 export const logStalled = declare<CounterData>({
   code: "log-stalled",
   severity: "error",
@@ -83,7 +99,7 @@ export const diskFilling = declare<CounterData>({
   code: "disk-filling",
   severity: "warning",
   title: "nearly full disk",
-  why: `The file system of \`dataDir\` or \`dataLogDir\` has little space left, or few inodes. A server exits when it can't write a snapshot or its transaction log. This warning doesn't change the exit code of \`mesosc status\`.
+  why: `The file system of \`dataDir\` or \`dataLogDir\` has little space left, or few inodes. A server that can't write its transaction log stops serving, and that log can be damaged (\`log-write-failed\`). This warning doesn't change the exit code of \`mesosc status\`.
 
 Enlarge the disk, or delete other files from it. To keep fewer snapshots and logs, set \`autopurge.snapRetainCount = 3\` and \`autopurge.purgeInterval = 1h\`. Deleting them yourself can lose data.`,
   bad: "ensemble main on a*",
@@ -115,8 +131,9 @@ Split the znode, or raise \`jute.maxbuffer\` on all servers and clients. The ser
   ...wording,
 });
 
-/** In the order in which they are reported: first the errors, which mean that requests are delayed now. */
+/** In the order in which they are reported: first the errors, which mean that data is at risk, or that requests are delayed now. */
 export const counterCodes = [
+  logWriteFailed,
   logStalled,
   gcConstant,
   requestBacklog,

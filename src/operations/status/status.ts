@@ -43,12 +43,14 @@ export interface ServiceStatus {
   readonly counters?: Samples;
   /** Whether its counters show that it no longer writes its transaction log, so that its vote doesn't count. */
   readonly isLogStalled?: boolean;
+  /** Undefined if its target has no counters, or it is down. */
+  readonly logWrites?: LogWrites;
   /** With `--ssh`: whether a master doesn't count toward the quorum, because connections to or from its peers fail. */
   readonly isCutOff?: boolean;
   /** With `--ssh`: the nodes of the healthy masters to which this master's connection couldn't be tested. */
   readonly untestedPeers?: readonly string[];
   /** With `--ssh`: whether it is running, but would fail at its next restart or election. */
-  readonly isAtRisk?: boolean;
+  readonly failsRestart?: boolean;
   /** With `--ssh`: why that is unknown. */
   readonly uncheckedRestart?: string | undefined;
   /** Only with `--ssh`. */
@@ -56,6 +58,9 @@ export interface ServiceStatus {
   /** Undefined unless it is a server of an ensemble, and may be healthy. */
   readonly write?: WriteResult | undefined;
 }
+
+/** Whether a server's process has failed to write its transaction log. `suspected` is an unrecoverable error of unknown cause. */
+export type LogWrites = "failed" | "suspected" | "intact" | "unknown";
 
 /** The outcome of a client's request that requires a commit. */
 export interface WriteResult {
@@ -219,6 +224,17 @@ export function hasUnknownRole({ probe }: ServiceStatus): boolean {
 export function isHealthy(status: ServiceStatus): boolean | undefined {
   const isWorking = status.probe.state === "working";
   return hasUnknownRole(status) || (isWorking && status.service.endpoint === undefined) ? undefined : isWorking;
+}
+
+/** Whether a running server may have writes in its memory that it couldn't load from its disk. */
+export function hasDamagedLog({ logWrites }: ServiceStatus): boolean {
+  return logWrites === "failed" || logWrites === "suspected";
+}
+
+/** Whether the service may be healthy now, but can't be relied on after a restart or an election. */
+export function isAtRisk(status: ServiceStatus): boolean {
+  const isCorrupt = isHealthy(status) !== false && knownBackups(status)?.corruption !== undefined;
+  return status.failsRestart === true || hasDamagedLog(status) || isCorrupt;
 }
 
 /** The problems that no comment allows. */

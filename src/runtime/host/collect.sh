@@ -224,8 +224,7 @@ for process in /proc/[0-9]*; do
   esac
   if [ -e "$root$configuration" ] && ! is_plain_file "$root$configuration"; then continue; fi
   # The daemon read this file in its first seconds, so record later changes. ZooKeeper itself rewrites a file that sets dynamicConfigFile.
-  ticks=$(start_time_of "$id") || continue
-  started=$(($(sed -n 's/^btime //p' /proc/stat) + ticks / $(getconf CLK_TCK)))
+  started=$(start_date_of "$id") || continue
   if ! grep -qs '^dynamicConfigFile' "$root$configuration" &&
     find -L "$root$configuration" -newermt "@$((started + 3))" 2>/dev/null | grep -q .; then
     echo "$id $configuration" >>changed

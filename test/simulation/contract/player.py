@@ -184,8 +184,8 @@ def _facts(command: Command, reply: Reply) -> list[str]:
     """The model has no sockets, no contents of files, no logs, and not the masters' complete pages."""
     lines = [line for line in reply.lines if FACT.match(line) and not re.match(r"connect\S+ [0-9A-F]", line)]
     lines = [line for line in lines if not re.match(r"dynamic-ports |bridge |logged |report \S+ log ", line)]
-    # The model's servers always report this counter, whereas real ones may reject `mntr`.
-    lines = [line for line in lines if not line.endswith(" mismatches 0")]
+    # The model's servers always report their counters, whereas real ones may reject `mntr`.
+    lines = [line for line in lines if not line.endswith((" mismatches 0", " log-writes unknown"))]
     if command.words[0] in ("restore_start", "restore_restart"):
         return [line for line in lines if not line.startswith("cause ")]
     if command.words[0] in ("lines", "removed_lines"):

@@ -246,8 +246,11 @@ type LoadCounter =
   | "writes"
   | "writeTime";
 
-/** How many requests were added to the queue of the transaction log since the start, and how many were taken from it. */
-type LogCounter = "logQueued" | "logDequeued";
+/**
+ * Totals since the start: the requests that were added to the queue of the transaction log and taken from it, the flushes of that
+ * log that have begun and ended, and the errors that have ended one of the server's threads.
+ */
+type LogCounter = "logQueued" | "logDequeued" | "flushesBegun" | "flushesEnded" | "unrecoverableErrors";
 
 /**
  * The bytes of the JVM's old generation, and the number and the seconds of its full collections. A collector that frees

@@ -19,16 +19,19 @@ function explainSuspension({ facts }: Evidence): Explanation | undefined {
   return { cause: "a signal has suspended its process", remedy: `Run \`kill -CONT ${pid}\` on its host` };
 }
 
-function explainStorage({ facts }: Evidence): Explanation | undefined {
+function explainStorage({ facts, status }: Evidence): Explanation | undefined {
   const [data, directory] = splitFirstWord(facts("data")[0]);
   const [disk, mount] = splitFirstWord(facts("disk")[0]);
   if (data === "unmounted") return { cause: `${directory} is not mounted`, remedy: `Mount ${directory}` };
+  // A server that keeps running rejoins by itself. Only then does it report whether a write of its log has failed.
+  const isRunningServer = status.service.member.role.kind === "ensemble" && status.probe.state !== "down";
+  const next = isRunningServer ? ". Keep the server running, and run `mesosc status --ssh` again" : "";
   if (disk === "full")
-    return { cause: `the file system ${mount} is full`, remedy: `Free space on ${mount}, or enlarge it` };
+    return { cause: `the file system ${mount} is full`, remedy: `Free space on ${mount}, or enlarge it${next}` };
   if (disk === "read-only")
     return {
       cause: `the file system ${mount} is read-only`,
-      remedy: "Check `dmesg` for disk errors, and repair or remount it",
+      remedy: `Check \`dmesg\` for disk errors, and repair or remount it${next}`,
     };
   if (data === "lost")
     return {

@@ -5,14 +5,16 @@
 // if its number covers the whole time since the server's start, so that the cause may be over.
 import { diagnose } from "../../../compiler/diagnostics/code.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
+import { isOnlyVoter } from "../../../compiler/model/backup.ts";
 import * as codes from "../counter-codes.ts";
 import type { CounterThresholds } from "../../../compiler/targets/target.ts";
 import { formatAge, formatSize } from "../../backup/amounts.ts";
-import type { ClusterStatus, Problem, ServiceStatus } from "../status.ts";
+import { hasDamagedLog, type ClusterStatus, type Problem, type ServiceStatus } from "../status.ts";
 import { findResponseLimit } from "./response-limit.ts";
 import { measureHeap, type HeapUse } from "./measure-heap.ts";
 import { defaultPause, measureGrowth, type Samples } from "../probe/counter-sample.ts";
 import { stallSeconds } from "./stalled-log.ts";
+import { explainUncheckedDigests } from "./unknown-counters.ts";
 
 interface Server {
   readonly status: ServiceStatus;
@@ -49,6 +51,7 @@ function findViolations(server: Server, peers: readonly Server[]): readonly Thre
     ...findSlowness(server, peers),
   ];
   return [
+    ...findFailedWrite(server),
     ...(delay === undefined ? [] : [delay]),
     ...findFullHeap(server),
     ...findManyWatches(server),
@@ -63,6 +66,36 @@ function describeSockets({ service: { node, endpoint } }: ServiceStatus, flags: 
 }
 
 const formatCount = (count: number): string => Math.round(count).toLocaleString("en-US");
+
+function* findFailedWrite({ status, samples }: Server): Iterable<ThresholdViolation> {
+  if (!hasDamagedLog(status)) return;
+  yield {
+    code: codes.logWriteFailed,
+    value: Math.max(1, samples[1].values.unrecoverableErrors ?? 0),
+    threshold: 1,
+    problem:
+      status.logWrites === "failed"
+        ? "the running process has failed to write its transaction log"
+        : "the running process has had an unrecoverable error, which its text log doesn't explain; it may have been a failed write",
+    cause:
+      "after a full or faulty disk, ZooKeeper appends to a log that it can't replay, so the later writes exist only in memory",
+    remedy: `If the disk is still full or faulty, repair it, and wait until the ensemble serves. ${describeLogRepair(status)}`,
+  };
+}
+
+/** A restarted server can skip a gap in its log. Digests show that before the next server restarts, and a resync rules it out. */
+function describeLogRepair(status: ServiceStatus): string {
+  const { member, node, desired } = status.service;
+  if (isOnlyVoter(member))
+    return "Don't restart this server, which has no peer to copy from. See `mesosc explain log-write-failed`";
+  const canResync = member.role.members.filter(({ observer }) => !observer).length > 2;
+  let repair = `run \`mesosc restart ${desired.name}\`, which restarts one server at a time`;
+  if (status.record.predecessor !== undefined)
+    repair = "restart one server at a time, the leader last, and run `mesosc status --ssh` after each";
+  else if (canResync && explainUncheckedDigests(status) !== undefined)
+    repair = `restart one server at a time with a resync, such as \`mesosc apply --set resync=${node.name}:${desired.name}\`, because no digests can verify a plain rolling restart`;
+  return `Then ${repair}. Don't stop the ensemble until that has finished`;
+}
 
 function* findStalledLog({ status }: Server): Iterable<ThresholdViolation> {
   if (status.isLogStalled !== true) return;
@@ -176,7 +209,7 @@ function* findFullDisks({ samples: [first, second], thresholds }: Server): Itera
       value,
       threshold,
       problem: `the disk of ${formatList(directories)} ${state} (threshold: ${threshold}%)`,
-      cause: "snapshots, transaction logs or other files fill the disk, and the server exits when it can't write",
+      cause: "snapshots, transaction logs or other files fill the disk, and the server fails when it can't write",
       remedy:
         "Enlarge the disk, or delete other files from it. Don't delete snapshots or logs yourself: to keep fewer, set `autopurge.snapRetainCount = 3` and `autopurge.purgeInterval = 1h`, and run `mesosc apply`",
     };

@@ -1,13 +1,17 @@
 // Prints what the counters add to the status: the clauses of the verdict, the causes and remedies, and what is unknown.
 import type { Palette } from "../../../compiler/diagnostics/palette.ts";
 import { escapeControls } from "../../../compiler/diagnostics/escape-controls.ts";
-import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 import { counterCodes, type CounterData } from "../counter-codes.ts";
 import { wrapRow, wrapTable } from "../../../support/wrap.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { unsuppressedProblems, readThresholdViolation, type ClusterStatus, type Problem } from "../status.ts";
-import { explainUncheckedDigests, explainUncheckedLog, findUnknownCounters } from "./unknown-counters.ts";
+import {
+  explainUncheckedDigests,
+  explainUncheckedLog,
+  explainUncheckedLogWrites,
+  findUnknownCounters,
+} from "./unknown-counters.ts";
 
 interface Group {
   readonly code: string;
@@ -65,6 +69,7 @@ export function printUnknownCounters({ services, source }: ClusterStatus, width:
     const skipped = [
       { subject: "digests", remedy: explainUncheckedDigests(status) },
       { subject: "log stalls", remedy: explainUncheckedLog(status) },
+      { subject: "failed log writes", remedy: explainUncheckedLogWrites(status, source) },
     ];
     return [...findUnknownCounters(status, source), ...skipped].flatMap(({ subject, remedy }) =>
       remedy === undefined ? [] : { subject, remedy, node: status.service.node.name },
@@ -75,8 +80,10 @@ export function printUnknownCounters({ services, source }: ClusterStatus, width:
     const where = sampled.every(({ service }) => nodes.includes(service.node.name)) ? "" : ` on ${joinNames(nodes)}`;
     return { subject: sameGap[0].subject, suffix: `${where} (${sameGap[0].remedy})` };
   });
-  const parts = [...groupBy(subjects, ({ suffix }) => suffix)].map(
-    ([suffix, sameSuffix]) => formatList(sameSuffix.map(({ subject }) => subject)) + suffix,
-  );
+  const parts = [...groupBy(subjects, ({ suffix }) => suffix)].map(([suffix, sameSuffix]) => {
+    // `formatList` would abbreviate a long list.
+    const names = sameSuffix.map(({ subject }) => subject).join(", ");
+    return names.replace(/, (?!.*,)/, " and ") + suffix;
+  });
   return parts.length === 0 ? "" : wrapRow("", escapeControls(`Not checked: ${parts.join("; ")}.`), width).join("\n");
 }

@@ -7,6 +7,7 @@
 //                                                               { outstanding: 380, responses: 5020, uptime: 601000, … }
 //     host-resources.ts     adds the host's data, with --ssh    the use of the disks and of the heap
 //     stalled-log.ts        watches the transaction log         `isLogStalled`, if requests wait for it in vain
+//     log-writes.ts         checks for failed writes to it      `logWrites`, such as "failed" after a full disk
 //     counter-problems.ts   applies the thresholds              request-backlog: 380 requests are outstanding
 //     unknown-counters.ts   lists what couldn't be checked      heap and disk space (use `--ssh`)
 //     print-counters.ts     prints both results
@@ -18,6 +19,7 @@ import { probeService } from "../probe/probe-service.ts";
 import { isResponding, withServices, type ClusterStatus, type ServiceStatus } from "../status.ts";
 import { readResources } from "./host-resources.ts";
 import { defaultPause, hasValues, parseCounter, type Sample } from "../probe/counter-sample.ts";
+import { judgeLogWrites } from "./log-writes.ts";
 import { isLogStalled, type LogProbe } from "./stalled-log.ts";
 
 export interface Sampling {
@@ -51,7 +53,9 @@ export async function withCounters(status: ClusterStatus, sampling: Sampling): P
     const [before, after] = [first[index], second[index]];
     if (before === undefined || after === undefined) return each;
     const isStalled = await isLogStalled(after.values, createLogProbe(each, sampling), sampling.stallSeconds);
-    return { ...each, counters: [before, after], isLogStalled: isStalled };
+    const { node, desired } = each.service;
+    const logWrites = await judgeLogWrites(desired.name, [before, after], sampling.relays?.get(node));
+    return { ...each, counters: [before, after], isLogStalled: isStalled, logWrites };
   });
   return withServices(result, await Promise.all(services));
 }

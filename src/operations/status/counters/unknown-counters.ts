@@ -5,6 +5,7 @@
 import type { CounterFacts } from "../../../compiler/targets/target.ts";
 import { explainSkippedCommit } from "../members/probe-writes.ts";
 import { hasSilentLeader } from "../members/silent-leader.ts";
+import { hasUnexplainedErrors } from "../problems/verdict.ts";
 import { isResponding, type ClusterStatus, type ServiceStatus } from "../status.ts";
 import { measureHeap } from "./measure-heap.ts";
 import { hasValues, type Samples } from "../probe/counter-sample.ts";
@@ -80,6 +81,16 @@ export function explainUncheckedLog(status: ServiceStatus): string | undefined {
   const { logQueued, logDequeued } = counters[1].values;
   if (logQueued === undefined || logDequeued === undefined) return explainMissingCounter(status, counters, facts);
   return explainSkippedCommit(service);
+}
+
+/** Why a failed write of a server's transaction log could go unnoticed; undefined if that was checked. */
+export function explainUncheckedLogWrites(status: ServiceStatus, source: ClusterStatus["source"]): string | undefined {
+  const { counters, service, logWrites } = status;
+  const facts = service.member.role.target.status.counters;
+  if (counters === undefined || facts?.thresholds === undefined || !isResponding(status)) return undefined;
+  if (logWrites !== "unknown") return undefined;
+  if (!hasUnexplainedErrors(status)) return explainMissingCounter(status, counters, facts);
+  return `the server has had an unrecoverable error; use \`${source === "both" ? "--sudo" : "--ssh"}\``;
 }
 
 /** The heap and the disks, which are read over SSH. */

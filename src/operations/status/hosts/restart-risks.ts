@@ -1,6 +1,6 @@
 // Finds the running services that would fail at their next restart or election, with the tests of preflight and the start guard.
 //
-// If Java was removed from z3, its server stays healthy. The result marks it with `isAtRisk`, so that it adds no fault tolerance, and
+// If Java was removed from z3, its server stays healthy. The result marks it with `failsRestart`, so that it adds no fault tolerance, and
 // has the problem `service-at-risk`: "there is no `java` on the service's PATH".
 import { diagnose } from "../../../compiler/diagnostics/code.ts";
 import type { Node } from "../../../compiler/model/cluster.ts";
@@ -45,7 +45,7 @@ export async function withRestartRisks(
     if (refusal !== undefined) reasons.push(`its start guard refuses: ${refusal}`);
     if (reasons.length === 0) return { ...each, uncheckedRestart: explainUnchecked(findings) };
 
-    const marked = { ...each, isAtRisk: true };
+    const marked = { ...each, failsRestart: true };
     for (const why of new Set(reasons)) {
       const data = { service: desired.name, node: node.name, why };
       problems.push({ status: marked, diagnostic: diagnose(serviceAtRisk, member.span, data) });

@@ -83,7 +83,7 @@ const conditions: readonly Condition[] = [
     alert: "ZooKeeperDiskNearlyFull",
     finding: codes.diskFilling,
     source: "hosts",
-    description: "The server exits when it can't write. Enlarge the disk, or delete other files from it.",
+    description: "The server fails when it can't write. Enlarge the disk, or delete other files from it.",
   },
 ];
 

@@ -32,7 +32,7 @@ export const metricHelp = {
     "The earliest expiry in the chain that a port presents. Absent if unknown.",
   mesosc_certificate_readable: "Whether the certificate of a TLS port could be read.",
   mesosc_zookeeper_data_corrupt:
-    "Whether a backup or a failed start found the server's data corrupt. Absent if unknown.",
+    "Whether a backup, a failed start or a failed write shows that the server's data on disk is corrupt. Absent if unknown.",
   mesosc_backup_overdue: "Whether the scheduled backup is overdue. Absent if unknown.",
   mesosc_backup_failed: "Whether the last scheduled backup failed. Absent while a backup runs.",
   mesosc_backup_archives: "Backup archives on the server.",

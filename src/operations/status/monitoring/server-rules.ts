@@ -48,7 +48,8 @@ export function* serverRules(context: RuleContext): Iterable<Alert> {
     for: "1m",
     severity: "critical",
     summary: `The data on ${alertNode} is corrupt`,
-    description: "The server may not start again, and needs a resync. `mesosc status --ssh --sudo` prints the command.",
+    description:
+      "The server can't load all of its data after a restart. `mesosc status --ssh --sudo` prints the repair.",
   };
 }
 

@@ -7,6 +7,7 @@ import { leadersOf, reportsLeader } from "../problems/find-problems.ts";
 import { isKnownCertificate } from "../probe/presented-certificates.ts";
 import { mayLeadSilently } from "../members/silent-leader.ts";
 import {
+  hasDamagedLog,
   isNonFailing,
   isHealthy,
   knownBackups,
@@ -99,7 +100,7 @@ function* detailSamples(status: ServiceStatus, { agents, problems }: ClusterStat
     yield [name, parseCounter(facts[fact as Measurement]) / divisor];
   yield* thresholdSamples(problems.filter((problem) => problem.status === status));
   const backups = knownBackups(status);
-  const isCorrupt = status.hasLoggedCorruption === true || backups?.corruption !== undefined;
+  const isCorrupt = status.hasLoggedCorruption === true || backups?.corruption !== undefined || hasDamagedLog(status);
   if (isCorrupt || backups !== undefined) yield ["mesosc_zookeeper_data_corrupt", isCorrupt];
   if (backups !== undefined) yield* backupSamples(backups);
 }

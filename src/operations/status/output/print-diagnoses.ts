@@ -19,7 +19,14 @@ import { formatAgo } from "../../backup/amounts.ts";
 import { chooseApplyCommand } from "../causes/apply-command.ts";
 import { recentHours } from "../causes/diagnosis.ts";
 import { formatTime } from "../events/runs.ts";
-import { isHealthy, type Diagnosis, type LoggedError, type RecordedRun, type ServiceStatus } from "../status.ts";
+import {
+  hasDamagedLog,
+  isHealthy,
+  type Diagnosis,
+  type LoggedError,
+  type RecordedRun,
+  type ServiceStatus,
+} from "../status.ts";
 import { wrapRow } from "../../../support/wrap.ts";
 
 type Rows = Readonly<Record<string, string | null>>;
@@ -151,7 +158,9 @@ export function repairAdvice(members: readonly ServiceStatus[]): readonly string
   }
   const resync = lost.map((each) => `${each.service.node.name}:${service}`).join(",");
   const advice: string[] = [];
-  if (lost.length < failed.length)
+  // The remedy of `log-write-failed` applies instead: there is nothing to start, and a full restart would lose writes.
+  const rejoinByThemselves = members.some(hasDamagedLog) && failed.every(({ probe }) => probe.state !== "down");
+  if (lost.length < failed.length && !rejoinByThemselves)
     advice.push(
       `After a repair on the hosts, run \`mesosc start ${service}\`. To deploy a change or correct drift, run \`${chooseApplyCommand(first, members)}\`.`,
     );

@@ -8,6 +8,7 @@ import { listCounterClauses } from "../counters/print-counters.ts";
 import type { RunningMembers } from "../members/running-members.ts";
 import {
   divergedServices,
+  isAtRisk,
   isHealthy,
   unsuppressedProblems,
   type ClusterStatus,
@@ -61,7 +62,7 @@ export function headline(verdict: Verdict, status: ClusterStatus): string {
         hasStalledWrite(each) ||
         logsErrors(each) ||
         keepsCrashing(each) ||
-        each.isAtRisk === true ||
+        isAtRisk(each) ||
         only.diverged.includes(each),
     ) === true;
   const open = unsuppressedProblems(status);
@@ -227,7 +228,7 @@ function memberClauses(verdict: RoleVerdict, status: ClusterStatus): readonly st
   const notReady = isCauseKnown ? [] : failed.filter((each) => !down.includes(each) && !standalone.includes(each));
   const unknown = status.source === "files" ? [] : services.filter((each) => isHealthy(each) === undefined);
   const cutOff = services.filter(({ isCutOff }) => isCutOff);
-  const atRisk = services.filter(({ isAtRisk }) => isAtRisk);
+  const atRisk = services.filter(isAtRisk);
   const culprits = verdict.diverged.filter((each) => divergedServices(status).get(each));
   const unselected = role.members.length - verdict.services.length;
   // `unlisted` counts the running members that the cluster file lacks. ZooKeeper lists its servers, but the number of masters is

@@ -84,6 +84,7 @@ const conditionsByCode: Readonly<Record<string, StatusCategory>> = {
   "log-stalled": "unhealthy",
   "master-unreachable": "cut off",
   "service-at-risk": "at risk",
+  "log-write-failed": "at risk",
   "gc-constant": "overloaded",
   "request-backlog": "overloaded",
   "data-diverged": "diverged",

@@ -9,6 +9,7 @@ import { leadersOf } from "./find-problems.ts";
 import { findRunningMembers, type RunningMembers, type ServerEntry } from "../members/running-members.ts";
 import {
   divergedServices,
+  isAtRisk,
   isNonFailing,
   isHealthy,
   isResponding,
@@ -97,7 +98,7 @@ function levelOf(roles: readonly RoleVerdict[], status: ClusterStatus): Verdict[
     (each) => readThresholdViolation(each) && !isNonFailing(each),
   );
   if (hasCounterError || roles.some(({ diverged }) => diverged.length > 0)) return "degraded";
-  if (services.some((each) => hasStalledWrite(each) || each.isCutOff === true || each.isAtRisk)) return "degraded";
+  if (services.some((each) => hasStalledWrite(each) || each.isCutOff === true || isAtRisk(each))) return "degraded";
   const hasWarning =
     unsuppressedProblems(status).length > 0 ||
     unfinished.length > 0 ||
@@ -108,6 +109,11 @@ function levelOf(roles: readonly RoleVerdict[], status: ClusterStatus): Verdict[
 /** Whether a member passes its health check, but can't acknowledge a write. */
 export function cannotVote({ isLogStalled, isCutOff }: ServiceStatus): boolean {
   return isLogStalled === true || isCutOff === true;
+}
+
+/** Whether a server has counted unrecoverable errors, and only its host could show whether they have damaged its log. */
+export function hasUnexplainedErrors({ logWrites, counters }: ServiceStatus): boolean {
+  return logWrites === "unknown" && counters?.some(({ values }) => Number(values.unrecoverableErrors) > 0) === true;
 }
 
 export function hasStalledWrite({ write }: ServiceStatus): boolean {
@@ -139,6 +145,7 @@ export function logsErrors(status: ServiceStatus): boolean {
 function roleVerdict(role: Role, services: readonly ServiceStatus[], status: ClusterStatus): RoleVerdict {
   const running = findRunningMembers(role, services);
   const health = new Map(services.map((each) => [each.service.member, !cannotVote(each) && isHealthy(each)]));
+  const doubtful = new Set(services.filter(hasUnexplainedErrors).map(({ service }) => service.member));
   // The health is unknown if the cluster file lacks the member.
   const isEntryHealthy = ({ member }: ServerEntry): boolean | undefined => member && health.get(member);
   // One number for each configuration, because the servers can disagree during a membership change. The number is negative if
@@ -150,9 +157,11 @@ function roleVerdict(role: Role, services: readonly ServiceStatus[], status: Clu
     );
   const diverged = [...divergedServices(status).keys()].filter(({ service }) => service.member.role === role);
   // These members vote now, but can't be relied on after another one has failed.
-  const unreliable = [...diverged, ...services.filter(({ isAtRisk }) => isAtRisk)];
+  const unreliable = [...diverged, ...services.filter(isAtRisk)];
   const isReliable = ({ member }: ServerEntry): boolean => !unreliable.some(({ service }) => service.member === member);
-  const atLeast = Math.min(...countTolerated((voter) => isEntryHealthy(voter) === true && isReliable(voter)));
+  const isCertain = (voter: ServerEntry): boolean =>
+    isEntryHealthy(voter) === true && !(voter.member && doubtful.has(voter.member));
+  const atLeast = Math.min(...countTolerated((voter) => isCertain(voter) && isReliable(voter)));
   const atMost = Math.max(...countTolerated((voter) => isEntryHealthy(voter) !== false && isReliable(voter)));
   const mayHaveQuorum = Math.max(...countTolerated((voter) => isEntryHealthy(voter) !== false)) >= 0;
   // `isLocated` is false if no member responds or is known to be deployed. If the hosts' files confirm that, the role may be

@@ -43,6 +43,12 @@ start_time_of() {
   stat_field "$1" 22
 }
 
+# In seconds since 1970.
+start_date_of() (
+  ticks=$(start_time_of "$1") || return
+  echo $(($(sed -n 's/^btime //p' /proc/stat) + ticks / $(getconf CLK_TCK)))
+)
+
 # Whether process $1 is process $2, or one of its descendants.
 descends_from() (
   pid=$1

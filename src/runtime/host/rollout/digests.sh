@@ -21,10 +21,14 @@ report_mismatches() {
   [ "$after" -lt "$before" ] || report_fact mismatch-growth $((after - before))
 }
 
-# Fails if the counter is missing. `query` drops the tab after the name. The Prometheus provider prints numbers like 1.2345678E7.
 count_mismatches() {
-  query mntr | awk '
-    sub(/^zk_digest_mismatches_count(_total)?/, "") && /^[0-9]/ { count = $0 }
+  read_counter digest_mismatches_count
+}
+
+# Fails if the counter is missing. `query` drops the tab after the name. The Prometheus provider prints numbers like 1.2345678E7.
+read_counter() {
+  query mntr | awk -v name="$1" '
+    sub("^zk_" name "(_total)?", "") && /^[0-9]/ { count = $0 }
     END { if (count == "") exit 1; printf "%.0f\n", count }'
 }
 

@@ -36,6 +36,7 @@ report() {
   # be the leader, so it isn't known to be down either.
   if is_healthy "$now" && ! with_deployed_variables report_log "$now"; then now=unknown; fi
   report_process "$now" &
+  with_deployed_variables report_log_writes &
   with_deployed_variables report_advertised &
   if is_healthy "$now"; then with_deployed_variables report_contents; with_deployed_variables report_mismatches; else with_deployed_variables report_corruption; fi
   wait
@@ -127,6 +128,27 @@ report_contents() {
   while IFS= read -r line; do
     if [[ $line =~ $position ]]; then report_fact position "${line##* }"; return; fi
   done <<<"$answer"
+}
+
+# Reports the verdict of `judge_log_writes` on a running ZooKeeper server, unless that is `intact`. The counter's name is fixed
+# here, because the variables that an earlier mesosc has stored for a service lack it.
+report_log_writes() {
+  local owners pid verdict
+  has_health_check && [ "$request" = srvr ] || return 0
+  pid=$(daemon_process)
+  [[ $pid == running* ]] || return 0
+  pid=${pid#running} && pid=${pid# }
+  # The init system's process can be a script or Compose.
+  if ! grep -qsx java "/proc/$pid/comm" && owners=$(port_owners "$port"); then pid=${owners%% *}; fi
+  verdict=$(judge_log_writes "$pid" "$(read_counter unrecoverable_error_count)")
+  # A backup has found the data corrupt since this process loaded it.
+  ! is_newer_than_process "$records/$service.corrupt" "$pid" || verdict=failed
+  [ "$verdict" = intact ] || report_fact log-writes "$verdict"
+}
+
+is_newer_than_process() {
+  local started
+  [ -e "$1" ] && started=$(start_date_of "$2") && [ "$(stat -c %Y "$1")" -gt "$started" ]
 }
 
 report_corruption() {

@@ -70,6 +70,8 @@ class ProbeResult:
     """
     is_log_stalled: bool = False
     """Whether the status is `unknown` because the server no longer writes its transaction log. Only messages rely on this."""
+    log_writes: str = ""
+    """`failed`, `suspected` or `unknown`, as host/lib/log-writes.sh defines them; empty if its log is intact, or it isn't running."""
     mismatches: int | None = None
     """How often a ZooKeeper server's data has differed from a leader's digest since its start; None if that is unknown."""
     mismatch_growth: int | None = None
@@ -121,6 +123,11 @@ class ProbeResult:
         An empty directory is fine for a service that is serving, and to which no client has written yet.
         """
         return self.data == "lost" or (self.data == "none" and not self.is_empty)
+
+    @property
+    def has_damaged_log(self) -> bool:
+        """Whether a running ZooKeeper server may have writes in its memory that it couldn't load from its disk."""
+        return self.log_writes in ("failed", "suspected")
 
     @property
     def is_unmanaged_standalone(self) -> bool:
@@ -199,6 +206,7 @@ def parse_probe_result(service: str, lines: Sequence[str], time: float) -> Probe
         data_id=value("data-id"),
         is_corrupt="corrupt" in own,
         is_log_stalled="log-stalled" in own,
+        log_writes=value("log-writes"),
         mismatches=int(value("mismatches")) if value("mismatches").isdecimal() else None,
         mismatch_growth=int(value("mismatch-growth")) if value("mismatch-growth").isdecimal() else None,
         log_unchecked_reason=value("log-unchecked"),

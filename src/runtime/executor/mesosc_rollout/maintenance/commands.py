@@ -20,6 +20,7 @@ from .. import gate
 from ..base.advice import flag
 from ..base.clock import polls
 from ..base.errors import RolloutError, UnreachableError
+from ..decisions.damaged_logs import advise_after_failed_start
 from ..facts.probe_result import parse_probe_result
 from ..hosts.connection import UNHEALTHY, Command, Reply
 from ..hosts.host import Host
@@ -215,6 +216,8 @@ def _checked(visit: Visit, reply: Reply) -> Reply:
         reply.status == UNHEALTHY and batch.cluster.facts_of(host.name).files.get(batch.step.service) != "same"
     )
     next_step = "[[rollout]], because its files are out of date. Then [[again]]." if is_outdated else ""
+    if reply.status == UNHEALTHY:
+        next_step = advise_after_failed_start(batch.cluster, host.name, batch.step.service) or next_step
     _require_success(host, batch.step.service, reply, visit.notes, next_step)
     return reply
 

@@ -21,6 +21,7 @@ from ..base.errors import RolloutError
 from ..base.wording import listed
 from ..cluster import reachability
 from ..cluster.cluster import Cluster
+from ..decisions import damaged_logs
 from ..facts.probe_result import NOT_RUNNING
 from ..inputs.history_entry import MAINTENANCE
 from ..inputs.kinds import Action
@@ -157,6 +158,8 @@ class _MaintenancePlanner:
         elif group.is_agents:
             text, reasons = f"{text}, and end all tasks there", reasons or [f"no master can drain {listed(hosts)}"]
         may_serve = any(probe_results[host].status not in NOT_RUNNING for host in hosts)
+        if may_serve:
+            self._require_durable(group, step)
         self._add("stop", text, [step], reasons if may_serve else ())
 
     def _start(self, group: Group) -> None:
@@ -302,6 +305,7 @@ class _MaintenancePlanner:
         consents = (*(Consent(kind="downtime", reason=reason) for reason in downtimes), *losses)
         details = (*details, *filter(None, map(self._interruption, steps)))
         details = (*details, *(line for step in steps for line in stalled_logs.describe(self.cluster, step)))
+        details = (*details, *(line for step in steps for line in damaged_logs.describe_unchecked(self.cluster, step)))
         self.entries.append(
             Entry(action, subject, hosts, text, details, consents, diverged_groups=tuple(dict(spreading)))
         )
@@ -393,6 +397,14 @@ class _MaintenancePlanner:
                 f"The members of {service} in the cluster file aren't the deployed ones, so its quorum is unknown.",
                 next_step=DEPLOY_FIRST,
             )
+
+    def _require_durable(self, group: Group, step: Step) -> None:
+        """The gate has the same rule, but would only refuse after the services that depend on the ensemble have stopped."""
+        if not damaged_logs.takes_ensemble_down(step, group) or self.cluster.options.flag("unsafe"):
+            return
+        probe_results = {host: self.cluster.probe_result(host, group.service) for host in group.voters}
+        if refusal := damaged_logs.describe_refusal(group.service, probe_results):
+            raise RolloutError(refusal)
 
     def _require_harmless(self, steps: Sequence[Step]) -> None:
         groups = [self.cluster.plan.group(step.group) for step in steps if not step.drains]

@@ -15,6 +15,7 @@ from .. import gate
 from ..base.advice import flag, suggested_flag
 from ..base.errors import RolloutError
 from ..base.wording import listed
+from ..decisions.damaged_logs import advise_after_failed_start
 from ..facts.probe_result import HEALTHY, NOT_RUNNING, parse_probe_result, words_after
 from ..gate.remedies import FINISH_FIRST
 from ..hosts.connection import Command, Reply
@@ -182,7 +183,9 @@ def _change(host: Host, batch: Batch, permit: gate.Permit, prepared: Preparation
     unhealthy = [host.name] if reply.status in (ROLLED_BACK, BROKEN) else []
     # Each branch adds a likely cause. If an existing group was already down during a membership change, that is an
     # expired certificate, if the probe has found one, or else an interrupted earlier change.
-    if unhealthy and step.changes_membership and permit.is_group_down and batch.group.existing_members:
+    if unhealthy and (resync := advise_after_failed_start(batch.cluster, host.name, step.service)):
+        messages.append(f"If it can't load its data, {resync}")
+    elif unhealthy and step.changes_membership and permit.is_group_down and batch.group.existing_members:
         messages.append(permit.expiry or FINISH_FIRST)
     elif unhealthy and permit.status not in HEALTHY and _skips_rotation(batch):
         restart = suggested_flag("full_restart", step.service)

@@ -20,6 +20,7 @@ from ..base.options import Options
 from ..base.wording import listed
 from ..cluster.cluster import Cluster, ProbeResults
 from ..decisions.bundles import describe_planned, grouped
+from ..decisions.damaged_logs import describe_unchecked
 from ..decisions.divergence import divergence_of
 from ..facts.probe_result import standalone_members
 from ..inputs.plan import Plan, Step, started_by
@@ -260,6 +261,8 @@ def _effects(cluster: Cluster, work: Work, step: Step, hosts: Sequence[str]) -> 
     if hosts and (step.leftovers or differs_from_plan):
         yield f"this run: {listed(hosts)}"
     yield from install_lines(cluster, work, step, hosts)
+    if hosts and not work.is_restore:
+        yield from describe_unchecked(cluster, step)
     if saving := [host for host in hosts if work.saves_log(step, host)]:
         yield f"backs up the replicated log on {listed(saving)}"
     if saving := [host for host in hosts if removals.backed_up_at_stop(cluster, step, host)]:

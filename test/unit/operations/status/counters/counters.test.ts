@@ -1,6 +1,8 @@
 // `status` judges ZooKeeper servers by two samples of their counters.
 import { describe, expect, test } from "vitest";
 import { plain } from "../../../../../src/compiler/diagnostics/palette.ts";
+import { parseListing } from "../../../../../src/operations/backup/listing.ts";
+import { verdictOf } from "../../../../../src/operations/status/problems/verdict.ts";
 import { allowProblems } from "../../../../../src/operations/status/problems/allow-problems.ts";
 import { withCounterProblems } from "../../../../../src/operations/status/counters/counter-problems.ts";
 import { readHeap } from "../../../../../src/operations/status/probe/perf-data.ts";
@@ -29,6 +31,7 @@ const healthyServer: Counters = {
   avg_latency: 5,
   watch_count: 10,
   digest_mismatches_count: 0,
+  unrecoverable_error_count: 0,
   sync_processor_request_queued: 6,
   cnt_sync_processor_queue_time_ms: 6,
   max_client_response_size: -1,
@@ -77,6 +80,8 @@ interface Case {
   readonly disk?: string;
   /** Replaces the host's whole report. */
   readonly report?: string;
+  /** The host's verdict on the writes of the transaction log. */
+  readonly logWrites?: string;
   readonly settings?: string;
   readonly comment?: string;
   readonly isPlain?: boolean;
@@ -101,9 +106,10 @@ function connectTo({ mntr, srvr, respond: custom }: Case): () => Connection {
   });
 }
 
-function relayTo({ jvm, disk = "4096 1000000 500000 500000 100 90", report }: Case): Relay {
+function relayTo({ jvm, disk = "4096 1000000 500000 500000 100 90", report, logWrites = "" }: Case): Relay {
   let sample = 0;
-  return () => {
+  return (code) => {
+    if (code.includes("judge_log_writes 7 ")) return Promise.resolve({ stdout: Buffer.from(logWrites), stderr: "" });
     const file = writePerfData(pick({ ...healthyJvm, ...jvm }, sample)).toString("base64");
     const text = report ?? `disk 1 ${disk} /data\nprocess 7\nclock ${sample++}\njvm ${file}\n`;
     return Promise.resolve({ stdout: Buffer.from(text), stderr: "" });
@@ -256,7 +262,7 @@ describe("the output", () => {
 
       nearly full disk on z1 (disk-filling):
         z1      the disk of /data is 97% full, with 122.9 MB free (threshold: 90%)
-        cause   snapshots, transaction logs or other files fill the disk, and the server exits when it
+        cause   snapshots, transaction logs or other files fill the disk, and the server fails when it
                 can't write
         remedy  Enlarge the disk, or delete other files from it. Don't delete snapshots or logs yourself:
                 to keep fewer, set \`autopurge.snapRetainCount = 3\` and \`autopurge.purgeInterval = 1h\`, and
@@ -295,7 +301,7 @@ describe("the output", () => {
     [{ isPlain: true, mntr: pool("PS Old Gen", 99e6) }, "heap and disk space (use `--ssh`)"],
     [
       { srvr: srvr(0, 5) },
-      "watches, response sizes, digests and log stalls on z1 (deploy a `4lw.commands.whitelist` with `mntr`)",
+      "watches, response sizes, digests, log stalls and failed log writes on z1 (deploy a `4lw.commands.whitelist` with `mntr`)",
     ],
     [{ report: "" }, "heap and disk space on z1 (use `--sudo`)"],
     [
@@ -323,6 +329,50 @@ test("the metrics have one sample for each kind of finding, for the alert rules"
     'node="z1",service="zookeeper",code="disk-filling",past="false"} 1',
     'node="z1",service="zookeeper",code="response-large",past="true"} 1',
   ]);
+});
+
+describe("a failed write of the transaction log", () => {
+  const errors = { unrecoverable_error_count: 14 };
+  const flushes = (begun: number): Counters => ({
+    ...errors,
+    cnt_sync_processor_batch_size: begun,
+    cnt_sync_processor_queue_flush_time_ms: 100,
+  });
+
+  test.each<Case>([
+    { mntr: errors, logWrites: "failed" },
+    { mntr: errors, logWrites: "suspected" },
+    { mntr: flushes(113), isPlain: true },
+  ])("puts the server at risk: %j", async (given) => {
+    const status = await check(given);
+    const text = print(status).replaceAll(/\s+/g, " ");
+    expect(text).toMatch(/^degraded: ensemble main is serving, but tolerates no failures; z1 is at risk; failed write/);
+    expect(text).toContain("Then run `mesosc restart zookeeper`");
+    expect(listFindings(status)).toEqual([expect.stringMatching(/^log-write-failed /)]);
+    expect(statusMetrics(status, 0)).toMatch(/^mesosc_zookeeper_data_corrupt{.*node="z1".*} 1$/m);
+  });
+
+  test("needs a resync if no digests can verify the restart", async () => {
+    const text = print(await check({ srvr: srvr(0, 5), logWrites: "failed" })).replaceAll(/\s+/g, " ");
+    expect(text).toContain("`mesosc apply --set resync=z1:zookeeper`");
+  });
+
+  test("isn't reported for an error that the host shows to be harmless", async () => {
+    expect(print(await check({ mntr: errors, logWrites: "intact" }))).toMatch(/^ok: .*tolerates 1 failure/);
+  });
+
+  test("is unknown for an unexplained error without --ssh", async () => {
+    const text = print(await check({ mntr: flushes(101), isPlain: true })).replaceAll(/\s+/g, " ");
+    expect(text).toContain("is serving, with unknown fault tolerance");
+    expect(text).toContain("failed log writes on z1 (the server has had an unrecoverable error; use `--ssh`)");
+  });
+
+  test("has a counterpart in corruption that a backup has found, which adds no fault tolerance either", async () => {
+    const status = await check({});
+    const backups = parseListing("z1", "format=1\nto=/b\nnow=2027-01-01T00:00:00Z\nevery=60\ncorrupt=CRC check failed");
+    const services = status.services.map((each, index) => (index === 0 ? { ...each, backups } : each));
+    expect(verdictOf({ ...status, services })).toMatchObject({ level: "degraded", tolerates: { atMost: 0 } });
+  });
 });
 
 describe("a stalled transaction log", () => {

@@ -69,7 +69,7 @@ test.concurrent.for<[string, Counter[], RegExp]>([
   [
     "missing counters",
     [absent, absent, absent],
-    /^0 .*Not checked: .*digests and log stalls \(requires a newer version\)/,
+    /^0 .*Not checked: .*digests, log stalls and failed log writes \(requires a newer version\)/,
   ],
 ])("the status names %s", async ([, counters, expected], context) => {
   const output = await statusOf(context, counters);
