@@ -69,6 +69,22 @@ describe.skipIf(!isPossible).each(["dash", "bash"])("under %s", (shell) => {
     ]);
   });
 
+  test("a start requires the Java agent, which is unpacked again only if it differs", async () => {
+    const jar = "/run/mesosc/exit-on-log-error.jar";
+    const commands = `start; stat -c '%U %a' ${jar}; cp ${jar} /run/intact; echo >${jar}; start; cmp ${jar} /run/intact
+mount --bind -o ro /run/mesosc /run/mesosc; start; umount /run/mesosc
+rm ${jar}; mount --bind -o ro /run/mesosc /run/mesosc; start | cut -d : -f 1-3
+true >/etc/mesosc/lib/zookeeper-java-agent.sh; start`;
+    expect(await lines(together, commands)).toEqual([
+      "started",
+      "root 644",
+      "started",
+      "started",
+      `zookeeper: can't write ${jar}`,
+      "zookeeper: its Java agent is missing or damaged.",
+    ]);
+  });
+
   test("only a new data directory becomes private", async () => {
     const commands =
       "mkdir -p -m 755 /srv/data/version-2; start; stat -c %a /srv/data/version-2 /srv/log /srv/log/version-2";
