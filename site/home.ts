@@ -10,9 +10,7 @@ npm install -g --prefix ~/.local "$(npm pack --silent)"`;
 
 const threeServers = `cluster zk { os = debian13  firewall = nftables }
 node zk[1..3] at 10.0.0.[11..13]
-ensemble main on zk* {
-  packaging = tarball  version = 3.9.7
-}
+ensemble main on zk* { packaging = tarball  version = 3.9.7 }
 client kafka at 10.30.0.0/24`;
 
 export async function home(): Promise<Page> {
@@ -29,7 +27,7 @@ export async function home(): Promise<Page> {
     html: `<div class="hero"><h1>A compiler for ZooKeeper and Mesos clusters</h1>
 <p class="lead">${summary}</p></div>
 <div class="first-steps">
-<section><h2><a href="guides/reference-output.html">Three ZooKeeper servers from six lines</a></h2>${codeBlock(threeServers, "mesos")}</section>
+<section><h2><a href="guides/reference-output.html">Three ZooKeeper servers from four lines</a></h2>${codeBlock(threeServers, "mesos")}</section>
 <section><h2><a href="guides/existing-files.html">Check the files that you already have</a></h2>${codeBlock("mesosc check zoo.cfg", "sh")}
 <p>It also reads Compose files and Kubernetes manifests.</p></section>
 </div>

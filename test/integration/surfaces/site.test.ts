@@ -77,9 +77,12 @@ describe.skipIf(lacks("chromium"))("the website", () => {
       await page.keyboard.press("Tab");
       await page.keyboard.insertText(field);
     }
-    await page.locator(".cm-line").nth(2).click();
-    await page.keyboard.press("End");
-    await page.keyboard.press("Backspace");
+    // The ensemble's line wraps, so this reaches its closing brace from the start of the next line.
+    await page
+      .locator(".cm-line")
+      .nth(3)
+      .click({ position: { x: 20, y: 5 } });
+    for (const key of ["Home", "ArrowLeft", "Backspace"]) await page.keyboard.press(key);
     await page.keyboard.insertText('\n  \n  jvm {\n    options = ["-Dn=${node.name}"]\n  }\n}');
     await page.locator(".cm-line").nth(3).click();
     await complete("hea", "jvm { heap = … }");
