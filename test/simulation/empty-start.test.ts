@@ -14,10 +14,10 @@ const moved = 'dataDir = "/srv/zookeeper"';
 const plain = ensemble();
 const withBackup = ensemble(`${backup}  ${moved}`);
 const withObserver = ensemble("observers = [z4]", "1..4");
-const withMasters = ensemble("", "1..3", "node m[4..6] at 10.0.0.[4..6]\nmasters on m*").replaceAll(
-  /\bm(?=[[*])/g,
-  "y",
-);
+const mastersWith = (settings: string): string =>
+  ensemble(backup, "1..3", `node y[4..6] at 10.0.0.[4..6]\nmasters on y* { ${settings} }`);
+const withMasters = mastersWith("");
+const withMovedMasters = mastersWith('work_dir = "/srv/mesos"');
 const replaced = ensemble("ids = { z4: 4 }", "1,2,4");
 const onNewHosts = ensemble(`${backup}  ids = { z4: 1, z5: 2, z6: 3 }`, "4..6");
 
@@ -28,6 +28,9 @@ const startEmpty = { variables: { mesosc_start_empty: "main" } };
 const bob = (source: string) => ({ by: "bob", source });
 /** The data move takes a backup on each server. */
 const backedUp = [{ source: plain }, { source: withBackup }];
+const mastersBackedUp = [{ source: withMasters }, { source: withMovedMasters }];
+/** The hosts of y4, y5 and y6. */
+const masters = ["z4", "z5", "z6"];
 const onlyZ3IsLeft = { reinstalled: ["z1", "z2"], ...off("z3") };
 
 const saying = (pattern: RegExp) => ({ output: expect.stringMatching(pattern) as unknown });
@@ -112,7 +115,22 @@ const cases: Readonly<Record<string, readonly [events: readonly object[], expect
   ],
   "so it may if it is replaced with a state file": [
     [{ source: plain }, { source: replaced, ...onlyZ3IsLeft, variables: { mesosc_gone: "10.0.0.3" } }],
-    { status: 2, changed: [] },
+    advisesReturn("z3"),
+  ],
+  "start_empty then starts the new voters": [
+    [
+      { source: withBackup },
+      {
+        source: ensemble(`${backup}  ${moved}  ids = { z4: 4 }`, "1,2,4"),
+        ...onlyZ3IsLeft,
+        variables: { mesosc_gone: "10.0.0.3", ...startEmpty.variables },
+      },
+    ],
+    started("z1", "z2", "z4"),
+  ],
+  "start_empty grows a reinstalled server": [
+    [{ source: ensemble("", "1") }, { source: plain, reinstalled: ["z1"], ...startEmpty }],
+    started(...all),
   ],
   "the voter that is back isn't outvoted": [
     [{ source: plain }, { ...bob(plain), ...onlyZ3IsLeft }, { ...bob(plain), ...back("z3") }],
@@ -169,6 +187,22 @@ const cases: Readonly<Record<string, readonly [events: readonly object[], expect
     refused(/data of an earlier start on z3\./),
   ],
   "an unreachable master may have the registry": [[{ source: withMasters, ...off("z6") }], advisesReturn("y6")],
+  "the masters' backups refuse their start": [
+    [...mastersBackedUp, { ...bob(withMovedMasters), reinstalled: masters }],
+    refused(/masters would start without data, but there are backups of it on y4.*explain restore-masters/s),
+  ],
+  "that procedure starts them with the logs that it has placed": [
+    [
+      ...mastersBackedUp,
+      {
+        ...bob(withMovedMasters),
+        reinstalled: masters,
+        initializedLogs: masters,
+        variables: { mesosc_full_restart: "mesos-master" },
+      },
+    ],
+    { status: 0, ...saying(/mesos-master has the data again/) },
+  ],
   "start_empty only covers the roles that it names": [
     [{ source: withMasters, ...off("z6"), ...startEmpty }],
     refused(/start_empty=main,masters/),

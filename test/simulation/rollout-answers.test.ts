@@ -36,6 +36,8 @@ interface Event {
   readonly stalls?: number;
   /** The hosts whose master is stopped, and loses its log. */
   readonly lostLogs?: readonly string[];
+  /** The hosts on which the operator creates an empty log for a master. */
+  readonly initializedLogs?: readonly string[];
   /** All masters are stopped, and the log of the first of these hosts is copied to the others. */
   readonly copiedLog?: readonly string[];
   readonly limit?: readonly string[];

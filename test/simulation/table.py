@@ -23,6 +23,7 @@ from mesosc_rollout.inputs.records import Record
 from . import firewall, traces
 from .apply import Apply
 from .compiler import Compiled, LoadedProject, compile_cached, compile_in
+from .host import Data
 from .invocation import Flags, Invocation
 from .maintenance import Maintain, request_for
 from .moments import Moments
@@ -95,20 +96,27 @@ class Case:
             service = world.host(host).service("zookeeper")
             service.data = replace(service.data, id=data_id)
         for host in map(world.host, event.get("reinstalled", ())):
-            host.service("zookeeper").stop()
+            for service in host.services.values():
+                service.stop()
             data = host.service("zookeeper").data
             host.services, host.machines, host.history = {}, {}, []
             if host.name in event.get("keptData", ()):
                 host.service("zookeeper").data = data
-        for host in event.get("lostLogs", ()):
-            world.host(host).service(world.masters.name).stop()
-            world.masters.destroy(world.host(host).service(world.masters.name))
-        if "copiedLog" in event:
-            world.masters.copy_log(*map(world.host, event["copiedLog"]))
+        self._replace_logs(event)
         world.clock.sleep(event.get("after", 0))
         world.ensemble.sync_seconds = event.get("syncSeconds", 0)
         world.ensemble.is_idle = event.get("isIdle", False)
         world.masters.stalls = event.get("stalls", 0)
+
+    def _replace_logs(self, event: dict[str, Any]) -> None:
+        world = self.world
+        for host in event.get("lostLogs", ()):
+            world.host(host).service(world.masters.name).stop()
+            world.masters.destroy(world.host(host).service(world.masters.name))
+        for host in event.get("initializedLogs", ()):
+            world.host(host).service(world.masters.name).replace_data(Data(is_initialized=True))
+        if "copiedLog" in event:
+            world.masters.copy_log(*map(world.host, event["copiedLog"]))
 
     def _status_of_check(self, name: str, flags: Flags) -> int | None:
         """Runs the playbook with --check on a copy of the hosts."""

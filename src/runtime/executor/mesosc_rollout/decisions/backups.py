@@ -86,8 +86,9 @@ class BackupPlanner:
         group = self.cluster.plan.group(step.group)
         risk = self._risk_to(group)
         # Returning hosts start a removed ensemble again with the data that they kept, so it isn't in service for a backup.
-        is_returning = any(each.returning for each in self.steps if each.group == group.name)
-        if not risk or is_returning or self._is_kept(group):
+        # An ensemble that starts empty has nothing to back up.
+        is_starting = any(each.returning or each.ignored_data for each in self.steps if each.group == group.name)
+        if not risk or is_starting or self._is_kept(group):
             return step
         step = replace(step, hosts=tuple(self._hosts_for(step, group)))
         # Without a state file, the planned text couldn't name the risk.

@@ -87,10 +87,11 @@ class EmptyStart:
         if first is None or self._keeps_data(own):
             return steps
         is_first_start = first.joins and not first.needs_count
-        # The state file lists members that have lost their data, so the plan restarts them. The gate refuses that, and any
-        # membership change. Masters need a log on each host instead; see `mesosc explain restore-masters`.
-        is_restart = all(step.kind.restarts_in_place and not step.changes_membership for step in own)
-        if not is_first_start and not (is_restart and group.is_ensemble):
+        # If the state file lists the members, the plan restarts them, or changes the membership. A first start can replace those
+        # steps, unless a server has yet to be removed. Masters need a log instead; see `mesosc explain restore-masters`.
+        is_replaceable = group.is_ensemble and not any(step.kind.shrinks for step in own)
+        if not is_first_start and not is_replaceable:
+            # The gate refuses to start a member that has lost its data.
             return steps
         if group.role not in self.cluster.options.names("start_empty"):
             if self._findings:
@@ -98,9 +99,14 @@ class EmptyStart:
             return steps
         self._require_possible()
         ignored = "; ".join(self._findings)
-        if is_first_start:
-            return [replace(step, unreachable=(), ignored_data=ignored) if step is first else step for step in steps]
-        return self._instead_of_restarts(steps, own, ignored)
+        if is_replaceable and not (is_first_start and first.host_set.issuperset(self._voters)):
+            return self._as_first_start(steps, steps.index(own[0]), ignored or "it has run before")
+        return [replace(step, unreachable=(), ignored_data=ignored) if step is first else step for step in steps]
+
+    @cached_property
+    def _voters(self) -> tuple[str, ...]:
+        """The voters that can be reached."""
+        return tuple(host for host in self.group.voters if host in self.cluster.reached)
 
     def _keeps_data(self, own: Sequence[Step]) -> bool:
         """Whether a voter has data, or gets it from a member that leaves."""
@@ -110,7 +116,7 @@ class EmptyStart:
 
     def _require_possible(self) -> None:
         group = self.group
-        if not group.quorum.is_met_by([host for host in group.voters if host in self.cluster.reached]):
+        if not group.quorum.is_met_by(self._voters):
             absent = [host for host in group.voters if host not in self.cluster.reached]
             raise RolloutError(
                 f"{group.role} has no quorum without {listed(absent)}, which can't be reached. Repair the connection, and [[again]]."
@@ -121,10 +127,9 @@ class EmptyStart:
                 "aside, as `mesosc explain start-empty` describes. Then [[again]]."
             )
 
-    def _instead_of_restarts(self, steps: Sequence[Step], own: Sequence[Step], ignored: str) -> list[Step]:
-        """Starts the voters together as new members. The observers keep their last restart, which has the final files."""
-        group = self.group
-        voters = tuple(host for host in group.voters if host in self.cluster.reached)
+    def _as_first_start(self, steps: Sequence[Step], index: int, ignored: str) -> list[Step]:
+        """Replaces the group's steps: the voters start together as new members in the step `index`, and the observers last."""
+        group, voters = self.group, self._voters
         start = Step(
             "start",
             text=f"{group.service}: start {listed(voters)} together",
@@ -141,8 +146,11 @@ class EmptyStart:
         text = f"{group.service}: start {listed(observers)}"
         late = replace(start, text=text, hosts=observers, wait="each", changes_membership=False, ignored_data="")
         late = replace(late, needs_of=voters, needs_count=group.majority)
-        others = [replace(step, hosts=()) if step in own else step for step in steps]
-        others[steps.index(own[0])] = start
+        others = [
+            replace(step, hosts=(), unreachable=()) if step.group == group.name and not step.kind.shrinks else step
+            for step in steps
+        ]
+        others[index] = start
         return [*others, late] if observers else others
 
     @cached_property
@@ -206,13 +214,10 @@ class EmptyStart:
         condition = f"If {role} is new, or to give up its data"
         if self._unreachable:
             condition = f"If {role} is new, or {listed(self._unreachable)} can never start with that data again"
-        return "\n".join(
-            [
-                f"{role} would start without data, but {'; '.join(self._findings)}.",
-                *self._advice(),
-                f"{condition}, start it empty with {flag('start_empty', role)}",
-            ]
-        )
+        lines = [f"{role} would start without data, but {'; '.join(self._findings)}.", *self._advice()]
+        if self.group.quorum.is_met_by(self._voters):
+            lines.append(f"{condition}, start it empty with {flag('start_empty', role)}")
+        return "\n".join(lines)
 
     def _advice(self) -> Iterator[str]:
         """The remedy that loses the fewest writes comes first."""
