@@ -103,8 +103,8 @@ export const releaseCheck: readonly Part[] = [
   },
   {
     name: "restores",
-    contents: "restores, also with late servers, new hosts and bad archives",
-    ...scenarios("restore restore-*"),
+    contents: "restores, also with late servers, new hosts and bad archives, and refused empty starts",
+    ...scenarios("empty-start restore restore-*"),
   },
   {
     name: "mesos-operations",
