@@ -560,6 +560,8 @@ class Shell:
                 service, f"position {position:#x}" if position else "", "empty" if self.is_empty(service) else ""
             )
             self.report_mismatches(service)
+        has_damaged_log = service.process and service.process.logged_writes is not None
+        self.report_fact(service, "log-writes failed" if has_damaged_log else "")
         self.report_fact(service, "corrupt" if service.logs_corruption else "")
         self.report_data(service, files)
         self.report_fact(service, f"identity {service.identity}" if service.identity else "")

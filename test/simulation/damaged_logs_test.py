@@ -1,4 +1,4 @@
-"""No step takes an ensemble down while a voter has writes only in its memory. No fault of the simulation damages a log that way."""
+"""No step takes an ensemble down while a voter has writes only in its memory."""
 
 from __future__ import annotations
 

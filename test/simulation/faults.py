@@ -75,6 +75,12 @@ def corrupts_data(simulation: Simulation, host: Host) -> None:
     host.world.model(service).corrupt(service)
 
 
+def log_writes_fail(simulation: Simulation, _: Host | None) -> None:
+    """All disks were full for a moment, under servers that don't exit at the error."""
+    for service in simulation.world.ensemble.members():
+        service.process.logged_writes = service.data.writes
+
+
 def is_reinstalled(simulation: Simulation, host: Host) -> None:
     loses_data(simulation, host)
     host.history, host.progress, host.displaced = [], {}, ""
@@ -243,6 +249,8 @@ FROM_THE_START: dict[str, Inject] = {
     "files-prevent-registration": _defect("register"),
 }
 FAULTS = {**OF_ONE_HOST, **WITHOUT_VICTIM, **FROM_THE_START, "lacks-software": lacks_software, "is-edited": is_edited}
+# No campaign has this fault, because any later crash of a majority loses writes, whatever the executor does.
+FAULTS["log-writes-fail"] = log_writes_fail
 FAULTS.update(MESOS_FAULTS)
 
 

@@ -65,6 +65,8 @@ class Process:
     """It serves its clients, but health checks time out."""
     has_expired_certificate: bool = False
     mismatches: int = 0
+    logged_writes: int | None = None
+    """After a failed write of its transaction log: the writes from before it, which are all that outlast the process."""
     leader: Service | None = None
     """The leader that it follows, which may be its own service."""
     registered: float | None = None
@@ -245,6 +247,8 @@ class Service:
             self.kill()
 
     def kill(self) -> None:
+        if self.process and self.data and self.process.logged_writes is not None:
+            self.data.writes &= self.process.logged_writes
         self.process, self.restart_token = None, 0
         self.host.world.changed(self)
 

@@ -53,6 +53,7 @@ describe.skipIf(lacks("python3"))("the executor", () => {
         "retained_server_can_vote": "broken service",
         "review_is_complete": "unreviewed change",
         "skipped_agents": "locked out",
+        "writes_in_memory_survive": "lost write",
       }
     `);
   });
