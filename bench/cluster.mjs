@@ -30,7 +30,7 @@ cluster bench {
 node master[1..${masters}] at 10.0.0.[1..${masters}]
 ${lines.join("\n")}
 
-ensemble main on master[1..${masters}] { tickTime = 2000  initLimit = 10  syncLimit = 5 }
+ensemble main on master[1..${masters}] { tickTime = 2000  initLimit = 10  syncLimit = 5  forceSnapshotSync = true }
 
 masters on master[1..${masters}] {
   work_dir = "/var/lib/mesos"
@@ -89,7 +89,7 @@ export function labeledClusterOf(nodes) {
 
 ${declarations.join("\n")}
 
-ensemble main on ${servers}
+ensemble main on ${servers} { forceSnapshotSync = true }
 masters on ${servers}
 
 agents on ${agents} {
@@ -141,7 +141,7 @@ export function agentsWithFirewall(count, distance) {
   return `cluster bench { os = debian12  firewall = nftables  versions { mesos = 1.11.0 } }
 node master[1..5] at 10.0.0.[1..5]
 ${agents.join("\n")}
-ensemble main on master*
+ensemble main on master* { forceSnapshotSync = true }
 masters on master*
 agents on a*
 client operators at 10.9.0.0/24 { uses = [masters] }
@@ -160,7 +160,7 @@ export function clientNetworks(count, variant) {
   );
   return `cluster bench { os = debian12  firewall = nftables }
 node z[1..3] at 10.0.0.[1..3]
-ensemble main on z*
+ensemble main on z* { forceSnapshotSync = true }
 client app at ${networks.join(",\n  ")} { zk = main/app }
 `;
 }
@@ -177,7 +177,7 @@ agents a${index + 1} on n${index + 1} {
   );
   return `cluster roles { os = debian12  firewall = none  versions { mesos = 1.11.0 } }
 node master[1..5] at 10.0.0.[1..5]
-ensemble main on master[1..5] { tickTime = 2000  initLimit = 10  syncLimit = 5 }
+ensemble main on master[1..5] { tickTime = 2000  initLimit = 10  syncLimit = 5  forceSnapshotSync = true }
 masters on master[1..5] { work_dir = "/var/lib/mesos" }
 ${own.join("\n")}
 `;
@@ -200,6 +200,7 @@ include "racks/*.mesos"
 node master[1..5] at 10.0.0.[1..5]
 
 ensemble main on master[1..5] {
+  forceSnapshotSync = true
   tickTime  = 2000
   initLimit = 10
   syncLimit = 5

@@ -27,7 +27,7 @@ const clusterFile = `cluster bench {
   versions { mesos = ${versionsInUse.mesos} }
 }
 node h[1..${hostCount}] at ${network}.[1..${hostCount}]
-ensemble main on h[1..3] { jvm { heap = 256MB } }
+ensemble main on h[1..3] { forceSnapshotSync = true  jvm { heap = 256MB } }
 masters on h[1..3]
 agents on h[4..${hostCount}] { launcher = posix }
 `;

@@ -42,7 +42,7 @@ const addresses = { z1: "10.82.0.1", z2: "10.82.0.2", z3: "10.82.0.3" };
 
 const clusterFile = `cluster bench { os = debian12  firewall = none }
 node z[1..3] at 10.82.0.[1..3]
-ensemble main on z* { jvm { heap = 128MB } }
+ensemble main on z* { forceSnapshotSync = true  jvm { heap = 128MB } }
 `;
 
 const sshLoop = `mode() { timeout 1 bash -c 'exec 3<>/dev/tcp/$0/2181 && printf srvr >&3 && cat <&3' "$1" 2>/dev/null | grep ^Mode:; }

@@ -80,7 +80,9 @@ function commands(): string {
 
 /** `--set` lists its variables in an error, before `apply` contacts a host. The manual has the playbook's. */
 function variables(): string | undefined {
-  const folder = folderWith({ "cluster.mesos": "cluster c {}\nnode z at 127.0.0.1\nensemble main on z\n" });
+  const folder = folderWith({
+    "cluster.mesos": "cluster c { os = debian12 }\nnode z at 127.0.0.1\nensemble main on z\n",
+  });
   const set = /the variables are (.*)/.exec(attempt(folder, "apply --set ?").stderr)?.[1]?.split(", ") ?? [];
   if (attempt(folder, "compile cluster.mesos -o out --format ansible").status !== 0) return undefined;
   const pages = fs.readdirSync(join(checkout, "docs"), { recursive: true, encoding: "utf8" });

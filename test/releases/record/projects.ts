@@ -3,7 +3,7 @@
 /** The secrets of `clusters` and `withTls`. */
 export const environment = { AGENT_PASSWORD: "opensesame", TOKEN: "swordfish" };
 
-const shop = `cluster shop { os = debian12  versions { mesos = 1.9.0  marathon = 1.8.222 } }
+const shop = `cluster shop { os = debian12  firewall = none  versions { mesos = 1.9.0  marathon = 1.8.222 } }
 
 node m[1..3] at 10.1.0.[1..3]
 node s1 at 10.1.1.1
@@ -37,14 +37,14 @@ client solr at 10.30.0.0/24 { zk = main/solr }
 `,
 };
 
-export const withTls = `cluster c { os = debian13 }
+export const withTls = `cluster c { os = debian13  firewall = none }
 node z[1..3] at 10.0.0.[1..3]
 ensemble main on z* { packaging = tarball  version = 3.9.3  tls = true }
 client solr { zk = main/solr }
 `;
 
 const ensemble = (settings: string): string => `let p = secret("env:TOKEN")
-cluster c { os = debian12  install = true }
+cluster c { os = debian12  firewall = none  install = true }
 node z[1..3] at 10.0.0.[1..3]
 ensemble main on z* { ${settings} }
 `;
@@ -62,14 +62,14 @@ export const correctClusters = [
   ].map((settings) => ensemble(settings).replace(/^let .*\n(?![^]*\$\{p\})/, "")),
 ];
 
-export const good = `cluster c { os = debian12 }
+export const good = `cluster c { os = debian12  firewall = none  versions { mesos = 1.11.0 } }
 node m[1..3] at 10.0.0.[1..3]
 ensemble main on m[1..3]
 masters on m[1..3]
 `;
 const bad = good.replace("cluster c", "cluster b").replace(/masters.*/, "masters on m[1..3] { quorum = 1  prot = 3 }");
 const unwise = `let release = 1.9.0
-cluster w { os = debian12  versions { mesos = $release } }
+cluster w { os = debian12  firewall = none  versions { mesos = $release } }
 node m1 at 10.0.0.1
 ensemble main on m1
 masters on m1 # mesosc: allow masters-single a test

@@ -30,7 +30,7 @@ const cluster = (
 node m[1..3] at 10.0.0.[1..3]
 node a1 at 10.0.1.1
 let password = secret("env:PASSWORD")
-ensemble main on m*
+ensemble main on m* { forceSnapshotSync = true }
 masters on m* { ${masters} }
 ${more}
 `;

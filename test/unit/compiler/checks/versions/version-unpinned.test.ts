@@ -59,7 +59,7 @@ test.each([
 
 test("a version that the package overrides isn't reported as missing", () => {
   const errors = diagnosticsOf(servers("{ os = debian11 }", "{ version = 3.9.7 }"), strict).filter(isError);
-  expect(errors.map(describe)).toMatchObject([{ label: "3.4.13 would run instead" }]);
+  expect(errors.map(describe)).toMatchObject([{ code: "release-unpackaged" }]);
 });
 
 function filesOf(source: string, given = {}): string {
@@ -70,10 +70,6 @@ test.each([
   servers(""),
   servers("{ os = rhel9 }"),
   servers("{\n  os = debian11\n}"),
-  servers("{ os = debian11 }", "{ version = 3.9.7 }"),
-  `${servers("{ os = debian11  versions { zookeeper = 3.9.7 } }")}node t1 at 10.0.1.1\nensemble other on t1 { packaging = tarball }\n`,
-  servers("{ os = debian11  versions { zookeeper = 3.4.14 } }"),
-  `cluster c { os = debian12  versions { zookeeper = 3.8.0 } }\nnode z1 at 10.0.0.1 { os = debian11 }\nnode z[2..3] at 10.0.0.[2..3]\nensemble main on z*\n`,
   mesos("", 'framework marathon on z*\nframework chronos on z* { zk_path = "/chronos" }\n'),
   mesos("{ versions { marathon = 1.9.109 } }", "framework marathon on z*\n"),
   `cluster c\nnode z1 at 10.0.0.1 { os = debian11 }\nnode z2 at 10.0.0.2 { os = rhel9 }\nnode z3 at 10.0.0.3\nensemble main on z*\n`,
@@ -88,10 +84,10 @@ test.each([
   expect(filesOf(fixed, strict)).toBe(filesOf(source));
 });
 
-const unstated = servers("", "{ packaging = tarball  user = zookeeper  clientPort = 1 }").replace(
-  "10.0.0.[1..3]",
-  "127.0.0.[1..3] { firewall = none }",
-);
+const unstated = servers(
+  "",
+  "{ packaging = tarball  user = zookeeper  clientPort = 1  forceSnapshotSync = true }",
+).replace("10.0.0.[1..3]", "127.0.0.[1..3] { firewall = none }");
 
 test.each([["check"], ["check", "--fix"], ["compile"], ["apply", "--dry-run"]])("`%s` fails", async (...words) => {
   const folder = strictFolder({ "cluster.mesos": unstated });
@@ -163,6 +159,6 @@ node z[1..3] at 10.0.1.[1..3]
 ensemble main on m*
 ensemble other on z*
 `;
-  const outcomes = followHelp({ "cluster.mesos": text }, {}, (code) => code === "version-unpinned");
+  const outcomes = followHelp({ "cluster.mesos": text }, {}, (code) => code === "release-unpackaged");
   expect(outcomes).toMatchObject([{ applications: 2, faults: [] }]);
 });

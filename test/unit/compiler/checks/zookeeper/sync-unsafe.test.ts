@@ -1,6 +1,6 @@
 // The settings that prevent lost writes, and the notice for an ensemble without them.
 import { describe, expect, test } from "vitest";
-import { analysisOf, settingsWith } from "../../../../helpers/analyze.ts";
+import { analysisOf, diagnosticsOf, settingsWith } from "../../../../helpers/analyze.ts";
 import { mesosc } from "../../../../helpers/cli.ts";
 import { basicSettings, checkFiles, composeFile, zooCfg, type Files } from "../../../../helpers/daemon-files.ts";
 import { afterFix, help, messages } from "../../../../helpers/findings.ts";
@@ -9,6 +9,9 @@ import { temporaryFolder } from "../../../../helpers/folder.ts";
 const code = "sync-unsafe";
 const given = { settings: settingsWith(code) };
 const gap = "a gap in the leader's log";
+const lose = "lose acknowledged writes because of";
+const damage =
+  "make a znode unreadable if it gets a new ACL while a follower syncs, as in a rolling restart (ZOOKEEPER-4846)";
 
 function ensemble(version: string, settings = "", servers = "z*"): string {
   return `cluster c { os = debian12 }
@@ -32,24 +35,20 @@ function workaroundsIn(source: string): readonly string[] {
 describe("a cluster file", () => {
   test.each([
     ["3.4.9", "unset unset", undefined],
-    ["3.4.10", "unset unset", "ZOOKEEPER-4785"],
-    ["3.5.2", "unset unset", gap],
-    ["3.5.3", "unset unset", `${gap} and ZOOKEEPER-4785`],
-    ["3.5.4", "-1 unset", "ZOOKEEPER-4785"],
-    ["3.5.5", "-1 true", undefined],
-    ["3.8.4", "-1 true", undefined],
-    ["3.8.5", "-1 unset", undefined],
-    ["3.9.0", "-1 true", undefined],
-    ["3.9.1", "-1 true", undefined],
-    ["3.9.2", "-1 unset", undefined],
-    ["3.9.3", "-1 true", undefined],
-    ["3.9.4", "-1 unset", undefined],
-    ["3.10.0", "-1 unset", undefined],
-  ])("for %s generates %s, and is exposed to %s", (version, values, defects) => {
+    ["3.4.10", "unset unset", `ZooKeeper 3.4.10 can ${lose} ZOOKEEPER-4785`],
+    ["3.5.2", "unset unset", `ZooKeeper 3.5.2 can ${lose} ${gap}`],
+    ["3.5.3", "unset unset", `ZooKeeper 3.5.3 can ${lose} ${gap} and ZOOKEEPER-4785`],
+    ["3.5.4", "-1 unset", `ZooKeeper 3.5.4 can ${lose} ZOOKEEPER-4785, and ${damage}`],
+    ...["3.5.5", "3.8.4", "3.9.0", "3.9.1", "3.9.3"].map((version) => [
+      version,
+      "-1 true",
+      `with \`forceSnapshotSync = true\`, ZooKeeper ${version} can ${damage}`,
+    ]),
+    ["3.9.2", "-1 unset", `with \`snapshotSizeFactor = -1\`, ZooKeeper 3.9.2 can ${damage}`],
+    ...["3.8.5", "3.9.4", "3.10.0"].map((version) => [version, "-1 unset", undefined]),
+  ])("for %s generates or assumes %s", (version = "", values, message) => {
     expect(workaroundsIn(ensemble(version))).toEqual([values, values, values]);
-    expect(messages(code, ensemble(version), given)).toEqual(
-      defects === undefined ? [] : [`ZooKeeper ${version} can lose acknowledged writes because of ${defects}`],
-    );
+    expect(messages(code, ensemble(version), given)).toEqual(message === undefined ? [] : [message]);
   });
 
   test("with mixed versions protects a server whichever one leads", () => {
@@ -66,9 +65,7 @@ describe("a cluster file", () => {
     ["3.9.7", "snapshotSizeFactor = 0", gap],
     ["3.9.7", "snapshotSizeFactor = 0.5", gap],
     ["3.9.7", "snapshotSizeFactor = unset", gap],
-    ["3.9.3", "forceSnapshotSync = false", "ZOOKEEPER-4925"],
-    ["3.8.4", "on z2 { forceSnapshotSync = unset }", "ZOOKEEPER-4785"],
-    ["3.8.4", "snapshotSizeFactor = 0.5", undefined],
+    ["3.9.7", "forceSnapshotSync = true", undefined],
     ["3.9.7", "forceSnapshotSync = false", undefined],
   ])("for %s with `%s` is exposed to %s", (version, setting, defect) => {
     expect(messages(code, ensemble(version, `  ${setting}\n`), given)).toEqual(
@@ -76,13 +73,22 @@ describe("a cluster file", () => {
     );
   });
 
-  test("gets one fix for both settings", () => {
-    const source = ensemble("3.8.4", "  snapshotSizeFactor = 0.33\n  forceSnapshotSync = false\n");
-    expect(afterFix(code, source, given)).toBe(ensemble("3.8.4"));
+  test("gets a fix where the default is safe", () => {
+    expect(afterFix(code, ensemble("3.9.7", "  snapshotSizeFactor = 0.33\n"), given)).toBe(ensemble("3.9.7"));
   });
 
-  test("for a version without the settings is advised to upgrade", () => {
-    expect(help(code, ensemble("3.4.14"), given)).toMatch(/^upgrade to 3\.9\./);
+  test.each([
+    ["3.4.14", ""],
+    ["3.8.4", "forceSnapshotSync = true"],
+    ["3.8.4", "forceSnapshotSync = false  snapshotSizeFactor = 0.33"],
+    ["3.8.4", "forceSnapshotSync = true  on z2 { forceSnapshotSync = unset }"],
+    ["3.9.2", "snapshotSizeFactor = 0.33"],
+    ["3.9.3", "forceSnapshotSync = false"],
+  ])("for %s with `%s` is only advised to upgrade", (version, setting) => {
+    const source = ensemble(version, `  ${setting}\n`);
+    expect(help(code, source, given)).toMatch(/^upgrade to 3\.9\.\d+ \([^)]*\)(?:, and remove `\w+`)*$/);
+    expect(messages(code, source, given)).toEqual([expect.not.stringContaining("without")]);
+    expect(diagnosticsOf(source, given).flatMap(({ fix }) => fix ?? [])).toEqual([]);
   });
 });
 
@@ -114,26 +120,37 @@ describe("existing files", () => {
   });
 
   test("get no notice about a defect that they prevent, or that their version lacks", async () => {
-    expect(await notices(withLines("snapshotSizeFactor=-1\n"))).toEqual([
-      expect.stringMatching(/^without `forceSnapshotSync=true`, .* because of ZOOKEEPER-4785/),
-    ]);
     expect(await notices(withLines("snapshotSizeFactor=-1\n"), "--as", "zookeeper=3.9.7")).toEqual([]);
-    expect(await notices(withLines("forceSnapshotSync=true\n"))).toEqual([]);
-    expect(await notices(compose("3.8.4", { JVMFLAGS: "-Dzookeeper.forceSnapshotSync=true" }))).toEqual([]);
+    expect(await notices(withLines("forceSnapshotSync=true\n"), "--as", "zookeeper=3.9.7")).toEqual([]);
     expect(await notices({ "zoo.cfg": zooCfg([]) })).toEqual([]);
   });
 
+  test("with forced snapshots get a notice about the damage", async () => {
+    const damaged = [
+      expect.stringMatching(/^with `forceSnapshotSync=true`, .*\(ZOOKEEPER-4846\); .*ZooKeeper 3\.9\.\d+ or newer$/),
+    ];
+    expect(await notices(withLines("forceSnapshotSync=true\n"))).toEqual(damaged);
+    expect(await notices(compose("3.8.4", { JVMFLAGS: "-Dzookeeper.forceSnapshotSync=true" }))).toEqual(damaged);
+  });
+
   test("get one notice for an ensemble, in their own syntax", async () => {
-    expect(await notices(compose("3.9.3"))).toEqual([
-      expect.stringMatching(/ZooKeeper 3\.9\.3 .* ZOOKEEPER-4925; .*`forceSnapshotSync=true` in `ZOO_CFG_EXTRA`/),
+    expect(await notices(compose("3.9.4"))).toEqual([
+      expect.stringMatching(
+        /^without `snapshotSizeFactor=-1`, ZooKeeper 3\.9\.4 .*; .*`snapshotSizeFactor=-1` in `ZOO_CFG_EXTRA`/,
+      ),
     ]);
   });
 
-  test("get the place of the settings only in the help", async () => {
-    expect(await notices(compose("3.9.3"))).toEqual([
-      expect.stringMatching(/^without `snapshotSizeFactor=-1` and `forceSnapshotSync=true`, ZooKeeper 3\.9\.3 /),
-    ]);
-  });
+  test.each(["3.8.4", "3.9.2", "3.9.3"])(
+    "of %s are advised to upgrade before they send more snapshots",
+    async (tag) => {
+      const found = await notices(compose(tag));
+      expect(found).toEqual([
+        expect.stringMatching(/; .*ZooKeeper 3\.9\.\d+ or newer, and only then .*`snapshotSizeFactor=-1`/),
+      ]);
+      expect(found.join()).not.toContain("forceSnapshotSync");
+    },
+  );
 
   test("get the notice if only some servers have the settings", async () => {
     const first = { ZOO_CFG_EXTRA: "snapshotSizeFactor=-1 forceSnapshotSync=true" };
@@ -150,6 +167,6 @@ describe("existing files", () => {
   test("keep their values when they are imported", async () => {
     const { results, messages: summary } = await mesosc(["import", "."], { folder: temporaryFolder(compose("3.8.4")) });
     expect(results).toMatch(/snapshotSizeFactor += 0\.33\n +forceSnapshotSync += false\n/);
-    expect(summary).toContain("the ensemble can lose acknowledged writes");
+    expect(summary).toContain("the ensemble can lose data");
   });
 });
