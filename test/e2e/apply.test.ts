@@ -29,6 +29,7 @@ describe.skipIf(lacks(...bootedHosts, "java", "zookeeper", "openssh", "python3")
     const source = `cluster prod { os = debian12  firewall = none }
 node zk[1..3] at 10.79.0.[1..3]
 ensemble main on zk* {
+  forceSnapshotSync = true
   jvm { ${jvm} }
   backup { to = "/var/backups/zookeeper" }
 }`;

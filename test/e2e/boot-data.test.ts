@@ -12,6 +12,7 @@ const cluster = `
 cluster boot { os = debian12  firewall = none }
 node z[1..3] at 10.77.0.[1..3]
 ensemble main on z* {
+  forceSnapshotSync = true
   tickTime   = 500
   dataLogDir = "/srv/log"
   jvm { heap = 128MB }

@@ -22,6 +22,7 @@ const cluster = (nodes: string, more = "", marathon = "z1"): string => `cluster 
 }
 ${nodes}
 ensemble main on z* { # mesosc: allow ensemble-single it grows
+  forceSnapshotSync = true
   packaging = debian
   tickTime  = 1000
   jvm { heap = 128MB }

@@ -19,7 +19,7 @@ const cluster = (
 ): string => `cluster ${name} { os = debian12  firewall = none }
 ${nodes.map((node) => `node ${node} at ${addresses[node]}`).join("\n")}
 # mesosc: allow ensemble-${nodes.length === 1 ? "single" : "even"} it is a test
-ensemble main on ${nodes.join(", ")} { tickTime = 500  jvm { heap = 128MB } }
+ensemble main on ${nodes.join(", ")} { forceSnapshotSync = true  tickTime = 500  jvm { heap = 128MB } }
 `;
 
 /** An inventory of all hosts of a company, with one of them listed twice. */

@@ -23,6 +23,7 @@ const compile = "mesosc compile prod.mesos -o out/ --format ansible";
 const cluster = (size: number, connections: number, more = ""): string => `cluster c { os = debian12  firewall = none }
 node z[1..${size}] at 10.77.0.[1..${size}]
 ensemble main on z* { # mesosc: allow ensemble-even it shrinks
+  forceSnapshotSync = true
   tickTime       = 1000
   maxClientCnxns = ${connections}
   users   { app = secret("file:password") }

@@ -29,7 +29,7 @@ describe.skipIf(packages === undefined)("sysvinit", () => {
   function write(settings: string, init = "sysv"): void {
     const source = `cluster prod { os = debian12  firewall = none  init = ${init} }
 node zk[1..3] at 10.76.0.[1..3]
-ensemble main on zk* { jvm { heap = 128MB  options = ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"] }  ${settings} }
+ensemble main on zk* { forceSnapshotSync = true  jvm { heap = 128MB  options = ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"] }  ${settings} }
 `;
     writeFileSync(join(folder, "prod.mesos"), source);
   }

@@ -13,7 +13,7 @@ import { releaseOf, releasesWith, type Release } from "./releases.ts";
 /** Also sets the clock to the day of the recording. */
 function unpacked(release: Release) {
   const project = release.unpack("certificates.tar.gz");
-  keepOldDefaults(join(project.folder, "cluster.mesos"));
+  keepOldDefaults(join(project.folder, "cluster.mesos"), release.version);
   const { validFrom } = new X509Certificate(readFileSync(join(project.folder, "certs/c/ca.pem")));
   vi.setSystemTime(Date.parse(validFrom) + 7_200_000);
   onTestFinished(() => void vi.useRealTimers());

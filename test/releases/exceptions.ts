@@ -51,34 +51,10 @@ export const exceptions: readonly Exception[] = [
     reason: "Snapshots came with 0.6.0.",
   },
   {
-    rule: "pipelines",
-    findings: [/^(plan|compile) .*: exits with 1$/],
-    reason: "0.12.0 changed the defaults, and the files of every service.",
-    announcement: "Until then, `plan --check` and `compile --check` exit with 1",
-  },
-  {
     rule: "strict",
-    findings: [/^os-assumed::/, /^version-unpinned::/, /^myid-positional::/, /^user-required::/, /^default-unsafe::/],
-    reason: "These clusters rely on a default that 0.12.0 removed, because it was a guess or unsafe.",
-    announcement: "add the settings that have no default",
-  },
-  {
-    rule: "strict",
-    findings: [/^firewall-missing::/],
-    reason: "These clusters don't say who may connect.",
-    announcement: "`firewall = none` keeps the hosts as they are",
-  },
-  {
-    rule: "strict",
-    findings: [/^authentication-incomplete::/],
-    reason: "Any host could join these ensembles, and bypass their authentication.",
-    announcement: "`peer_users` or the firewall, if clients authenticate",
-  },
-  {
-    rule: "strict",
-    findings: [/^secret-exposed::ZooKeeper \S+ gets a secret in `jvm \{ options \}` on its command line/],
-    reason: "Every user of the host can read a JVM's arguments.",
-    announcement: "one in a JVM option is a warning",
+    findings: [/^sync-undecided::/],
+    reason: "These ZooKeeper versions can lose data with either value of `forceSnapshotSync`.",
+    announcement: "`sync-undecided`",
   },
   {
     rule: "restarts",
@@ -100,17 +76,6 @@ export const exceptions: readonly Exception[] = [
     findings: [/^(zookeeper|mesos-master|mesos-slave|marathon): restart$/, "marathon: restart_delay"],
     reason: "0.12.0 changed the defaults, and the files of every service.",
     announcement: "Every service restarts once",
-  },
-  {
-    rule: "command lines",
-    findings: ["export good.mesos: lacks services[].options.log_dir"],
-    reason: "Mesos has no default `log_dir`.",
-    announcement: "none, so delete the old files",
-  },
-  {
-    rule: "command lines",
-    findings: [/^check --format json --as mesos=1.11.0 warn.mesos: lacks diagnostics\[\]\.fix\./],
-    reason: "The only fix for that file was for the default `log_dir`.",
   },
   {
     rule: "restarts",
@@ -139,23 +104,5 @@ export const exceptions: readonly Exception[] = [
     findings: ["mesos-slave: systemd_enable_support"],
     reason: "Without it, an agent exits on a host with cgroups v2.",
     announcement: "`systemd_enable_support = false`",
-  },
-  {
-    rule: "types",
-    findings: [/api\.(NodePlan|PlannedFile)\b/],
-    reason: "These names were deprecated.",
-    announcement: "`NodePlan` and `PlannedFile`",
-  },
-  {
-    rule: "types",
-    findings: [/^\(it: Written\d+\): (api\.(CompileResult|NodeTree|Service)|browser\.Compiled) => it;$/],
-    reason:
-      "These types have new properties. The manual shows only how to read them, because only mesosc creates them.",
-  },
-  {
-    rule: "schemas",
-    findings: ['copies.json .health can be "split"'],
-    reason: "An ensemble with several leaders is neither healthy nor down.",
-    announcement: "the `health` value `split`",
   },
 ];

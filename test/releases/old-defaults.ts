@@ -1,5 +1,6 @@
 // Follows the changelog's upgrade step for keeping the defaults of 0.11.0, so that a plan shows only other differences.
 import { readFileSync, writeFileSync } from "node:fs";
+import { compareVersions } from "../../src/compiler/catalog/version.ts";
 import type { PlanJson } from "../../src/operations/plan/output/plan-json.ts";
 
 const ofTarball = "user = root  environment { JMXLOCALONLY = unset }";
@@ -12,7 +13,13 @@ const oldDefaults: Readonly<Record<string, string>> = {
   framework: "service { restart_delay = 1s }",
 };
 
-export function keepOldDefaults(clusterFile: string): void {
+/** Whether a release is older than 0.12.0, which changed the defaults. */
+export function hasOldDefaults(version: string): boolean {
+  return compareVersions(version, "0.12.0") < 0;
+}
+
+export function keepOldDefaults(clusterFile: string, version: string): void {
+  if (!hasOldDefaults(version)) return;
   const source = readFileSync(clusterFile, "utf8");
   const ofPackaging = source.includes("packaging = tarball") ? ofTarball : ofDebian;
   const text = source.replaceAll(

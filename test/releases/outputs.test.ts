@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import type { PlanJson } from "../../src/operations/plan/output/plan-json.ts";
 import type { Outcome } from "../helpers/cli.ts";
-import { changedSettings, keepOldDefaults } from "./old-defaults.ts";
+import { changedSettings, hasOldDefaults, keepOldDefaults } from "./old-defaults.ts";
 import { outputPattern, releaseOf, releasesWith } from "./releases.ts";
 
 interface Change {
@@ -20,7 +20,7 @@ const unpacked = (version: string, only?: string) => releaseOf(version).unpack("
 function unpackedWithOldDefaults(version: string, only?: string) {
   const project = unpacked(version, only);
   for (const file of ["secrets.mesos", "clients.mesos", "imported/cluster.mesos"])
-    if (existsSync(join(project.folder, file))) keepOldDefaults(join(project.folder, file));
+    if (existsSync(join(project.folder, file))) keepOldDefaults(join(project.folder, file), version);
   return project;
 }
 
@@ -179,7 +179,7 @@ describe.each(withRecords)("the state files of %s", (release) => {
     expect(bundles.filter(({ kind }) => kind !== "changed")).toEqual([]);
     // The old defaults include local JMX, whose random port the firewall closes.
     const closesJmx = { name: "main local JMX", after: "dynamic/tcp from nowhere" };
-    const newRules = cluster === "clients" ? [closesJmx, closesJmx, closesJmx] : [];
+    const newRules = cluster === "clients" && hasOldDefaults(release) ? [closesJmx, closesJmx, closesJmx] : [];
     expect(bundles.flatMap(({ differences }) => differences)).toEqual(newRules);
     expect(changedSettings((await call(words, { TOKEN: "marlin" })).results)).not.toEqual([]);
   });
@@ -202,4 +202,17 @@ test("a change of the libraries restarts no service", async () => {
   writeFileSync(join(folder, "new.deployed"), records.join("").replaceAll(/("files":"[\da-f]{32}_)\w+/g, "$1former"));
   const { results } = await call(["plan", "secrets.mesos", "--from", "new"]);
   expect(results).toMatch(/^s1 +mesos-slave-scripts .*update, no restart\n.* No restarts\.\n$/ms);
+});
+
+test("`forceSnapshotSync = true` keeps every setting of a cluster that 0.12.0 deployed without it", async () => {
+  const { folder, call } = unpacked("0.12.0", "secrets-ansible");
+  writeFileSync(join(folder, "mesosc.json"), "{}");
+  const plan = ["plan", "secrets.mesos", "--from", "secrets-ansible", "--format", "json"];
+  expect(await call(["check", "secrets.mesos"])).toMatchObject({
+    exitCode: 1,
+    results: expect.stringContaining("error[sync-undecided]"),
+  });
+  const path = join(folder, "secrets.mesos");
+  writeFileSync(path, readFileSync(path, "utf8").replace(/^ensemble .*/m, "$& { forceSnapshotSync = true }"));
+  expect(changedSettings((await call(plan)).results)).toEqual([]);
 });

@@ -7,6 +7,7 @@ import { describe, expect, test } from "vitest";
 import { version } from "../../src/support/version.ts";
 import { mesosc } from "../helpers/cli.ts";
 import { strictFolder, temporaryFolder } from "../helpers/folder.ts";
+import { hasOldDefaults } from "./old-defaults.ts";
 import { clusters, environment } from "./record/projects.ts";
 import { previous, outputPattern, releasesWith } from "./releases.ts";
 
@@ -54,7 +55,8 @@ test.each(releasesWith("snapshots.json.gz"))("the snapshots of %s can be compare
   for (const [file, text] of Object.entries(release.json("snapshots.json.gz") as Record<string, string>)) {
     writeFileSync(join(folder, `${file}.snap`), text);
     const command = ["compile", file, "-o", `${file}.snap`];
-    expect((await call([...command, "--check"])).results, file).toMatch(/^\+.*snapshotSizeFactor=-1$/m);
+    const { results } = await call([...command, "--check"]);
+    expect(/^\+.*snapshotSizeFactor=-1$/m.test(results), file).toBe(hasOldDefaults(release.version));
     expect(await call(command), file).toMatchObject({ exitCode: 0 });
     expect((await call([...command, "--check"])).messages, file).toContain("is up to date");
   }

@@ -17,7 +17,6 @@ const acceptedCodes = [
   "port-clash",
   "service-not-enabled",
   // A version that the file names.
-  "release-unpackaged",
   "version-end-of-life",
   "version-vulnerable",
   // Who may connect.
@@ -54,7 +53,9 @@ function smallestCluster(daemon: DaemonTarget, block: string, platform: Platform
     framework: `framework ${daemon.name}`,
   };
   const required = [
-    ...(daemon.role === "ensemble" ? [] : ["node m[1..3] at 10.0.0.[1..3]", "ensemble main on m*"]),
+    ...(daemon.role === "ensemble"
+      ? []
+      : ["node m[1..3] at 10.0.0.[1..3]", "ensemble main on m* { packaging = tarball  version = 3.9.7 }"]),
     ...(daemon.role === "agents" || daemon.role === "framework" ? ["masters on m* { version = 1.11.0 }"] : []),
   ];
   return `cluster c { os = ${defaultPlatform(targets.platforms).name}  firewall = none }
@@ -84,8 +85,17 @@ describe.each([...targets.daemons.values()])("$name", (daemon) => {
       const codes = diagnostics.map(({ code }) => code.code).filter((code) => !acceptedCodes.includes(code));
       const packaged = platform.packages?.["zookeeper"] ?? "unknown";
       const lacksSafePackage = packaging === "debian" && /^(?:3\.4\.|unknown)/.test(packaged);
-      expect.soft(codes, name).toEqual(lacksSafePackage ? ["version-unpinned"] : []);
-      expect.soft(checked === undefined, name).toBe(lacksSafePackage);
+      // Kafka's distributions bundle 3.8.4.
+      const lacksSafeDefault =
+        packaging === "debian"
+          ? /^(?:3\.8\.0|3\.9\.[13]|unknown)/.test(packaged)
+          : ["kafka", "confluent"].includes(packaging);
+      const errors = [
+        ...(lacksSafeDefault ? ["sync-undecided"] : []),
+        ...(lacksSafePackage ? ["version-unpinned"] : []),
+      ];
+      expect.soft(codes, name).toEqual(errors);
+      expect.soft(checked === undefined, name).toBe(errors.length > 0);
       if (checked === undefined) continue;
 
       const node = [...generate(checked).nodes()].find((each) => each.node === "x1");
