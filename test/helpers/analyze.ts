@@ -45,7 +45,10 @@ export const offByDefault = [
 /** The default settings of tests, with these codes turned on again. */
 export function settingsWith(...codes: readonly string[]): Settings {
   const off = offByDefault.filter((code) => !codes.includes(code));
-  return { ...noSettings, severities: new Map(off.map((code) => [code, "off"])) };
+  const severities = new Map<string, "off" | "warning">(off.map((code) => [code, "off"]));
+  // Tests combine each packaging with versions that it lacks.
+  if (!codes.includes("release-unpackaged")) severities.set("release-unpackaged", "warning");
+  return { ...noSettings, severities };
 }
 
 const defaultSettings = settingsWith();

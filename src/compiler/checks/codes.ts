@@ -7,9 +7,9 @@ export const allowMalformed = declareError({
   title: "invalid allow comment",
   why: `An allow comment must name a known code and give a reason, so that later readers know why the problem was allowed. The syntax is \`# mesosc: allow CODE reason\`.`,
   bad: `
-ensemble main on m[1..3]  # mesosc: allow ensemble-single
-                          ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ add a reason`,
-  good: "ensemble main on m1  # mesosc: allow ensemble-single a laptop",
+masters on m[1..3]  # mesosc: allow masters-single
+                    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ add a reason`,
+  good: "masters on m1  # mesosc: allow masters-single a laptop",
   ...fromWords,
 });
 

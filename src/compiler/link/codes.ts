@@ -917,8 +917,8 @@ The same order applies to \`packaging\`, \`init\`, \`user\` and \`prefix\`. For 
   bad: `
 cluster c { versions { zookeeper = 3.8.7 } }
                        ^^^^^^^^^ no service uses this value
-ensemble main on m[1..3] { packaging = tarball  version = 3.8.4 }`,
-  good: ["  version = 3.8.4", ""],
+ensemble main on m[1..3] { packaging = tarball  version = 3.9.7 }`,
+  good: ["  version = 3.9.7", ""],
   ...fromWords,
 });
 

@@ -377,7 +377,8 @@ options:
     notes:
       - text: >-
           Only the leader's value counts. With -1, a follower that is more than 500 transactions behind receives all the
-          data, which must take less than `initLimit`.
+          data, which must take less than `initLimit`. Before 3.8.5, and in 3.9.0 to 3.9.3, that can make a znode with a
+          new ACL unreadable (ZOOKEEPER-4846).
     ineffective:
       - when: { like: '^(?:1\.\d*[1-9]|[2-9]|[1-9]\d)', means: is above 1 }
         why: the server uses 0.33 for values above 1

@@ -20,7 +20,7 @@ const main = file(
   "cluster.mesos",
   `cluster c { os = debian12  firewall = none  versions { mesos = 1.11.0-0.9.0 } }
 include "nodes.mesos"
-ensemble main on m[1..3]
+ensemble main on m[1..3] { packaging = tarball  version = 3.9.7 }
 masters on m[1..3]
 `,
 );

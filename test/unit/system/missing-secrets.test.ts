@@ -76,9 +76,7 @@ const kinds: Readonly<Record<string, string>> = {
     'environment { TOKEN = "x${password}"  LIBPROCESS_SSL_KEY_FILE = secret("env:PATH") }',
     'framework marathon on m[1..2] { jvm { options = ["-Dtoken=${password}"] } }',
   ),
-  users: cluster("")
-    .replace("masters on m* {  }", "")
-    .replace("main on m*", "main on m* { users { kafka = $password } }"),
+  users: cluster("").replace("masters on m* {  }", "").replace("main on m* {", "$& users { kafka = $password } "),
   "a URL of one of two ensembles": cluster(
     'zk = secret("env:OTHER_PATH")',
     'ensemble other { servers = ["10.0.2.1:2181"] }\nagents on a1\nframework marathon on m[1..2] { master = main }',

@@ -19,7 +19,7 @@ Set \`os\` in the cluster block, and in the block of each node that differs. \`m
 cluster c { firewall = none }
         ^ no \`os\`
 node z[1..3] at 10.0.0.[1..3]
-ensemble main on z[1..3]`,
+ensemble main on z[1..3] { packaging = tarball  version = 3.9.7 }`,
   good: ["firewall = none", "os = debian12  firewall = none"],
   complete: true,
   *run(cluster) {

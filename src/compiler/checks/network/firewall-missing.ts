@@ -32,7 +32,7 @@ If the cluster was deployed without \`firewall\`, \`firewall = none\` changes no
 cluster c { os = debian12 }
         ^ no \`firewall\`
 node z[1..3] at 10.0.0.[1..3]
-ensemble main on z[1..3]
+ensemble main on z[1..3] { packaging = tarball  version = 3.9.7 }
 client kafka at 10.30.0.0/24`,
   good: ["os = debian12", "os = debian12  firewall = nftables"],
   complete: true,

@@ -28,11 +28,11 @@ ZooKeeper 3.4 can lose acknowledged writes, and has no setting that prevents it.
 
 If the cluster was deployed without a version, the quick fix writes the one that its files were generated for, so that nothing changes. The commands that you may need in an outage, such as \`status\`, \`restart\` and \`restore\`, work in spite of this error.`,
   bad: `
-cluster c { os = debian12  firewall = none }
+cluster c { os = debian11  firewall = none }
 node z[1..3] at 10.0.0.[1..3]
-ensemble main on z[1..3] { packaging = tarball  user = zookeeper }
-                                       ^^^^^^^ no \`version\``,
-  good: ["tarball", "tarball  version = 3.9.7"],
+ensemble main on z[1..3]
+^^^^^^^^^^^^^ no \`version\``,
+  good: ["on z[1..3]", "on z[1..3] { packaging = tarball  version = 3.9.7 }"],
   complete: true,
   *run(cluster) {
     for (const use of versionsInUse(cluster, isUnpinned)) {

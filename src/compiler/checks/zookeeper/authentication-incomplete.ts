@@ -47,6 +47,8 @@ cluster c { os = debian12  firewall = none }
 node z[1..3] at 10.0.0.[1..3]
 ensemble main on z[1..3] {
 ^^^^^^^^^^^^^ no authentication between servers
+  packaging = tarball
+  version   = 3.9.7
   users { kafka = secret("env:KAFKA_PASSWORD") }
 }`,
   good: ["  users {", '  peer_users { quorum = secret("env:QUORUM_PASSWORD") }\n  users      {'],

@@ -20,6 +20,7 @@ import { removeSetting } from "../fixes.ts";
 import { versionAdvice } from "../member-advice.ts";
 import { unlessSetByJvm } from "../unseen-jvm-flags.ts";
 import { currentVersion, upgradeOfExisting } from "../versions/lifecycle.ts";
+import { findAssumptions } from "./sync-undecided.ts";
 
 export default declareEnsembleCheck({
   code: "sync-unsafe",
@@ -44,6 +45,8 @@ ensemble main on m[1..3] { packaging = tarball  version = 3.9.7  snapshotSizeFac
     if (ensemble.members.length < 2) return;
     const voters = ensemble.members.filter(({ observer }) => !observer);
     const files = existingFilesAt(ensemble);
+    // `sync-undecided` explains the risks, even if a comment or mesosc.json accepts it.
+    if (files === undefined && findAssumptions(ensemble).length > 0) return;
     const versions = files?.possibleVersions() ?? [...new Set(ensemble.members.map(({ version }) => version))];
     const configured = files === undefined ? voters : voters.map((each) => asInFiles(each, files));
     const exposures = findExposures(ensemble, configured, versions);

@@ -61,11 +61,11 @@ agents on m1 { work_dir = "/srv/agent" }`;
   });
 
   test("a raised notice is shown in full, and an allowed or disabled one isn't in the line", async () => {
-    const cluster = servers("user = zookeeper  version = 3.7.2");
+    const cluster = servers("user = zookeeper  version = 3.7.2  forceSnapshotSync = true");
     const raised = await run("compile", cluster, { "version-end-of-life": "error" });
     expect([raised.exitCode, ...headings(raised.messages)]).toEqual([1, "error[version-end-of-life]"]);
     const allowed = `${cluster}  # mesosc: allow version-end-of-life until May`;
-    expect((await run("compile", allowed, { "version-vulnerable": "off" })).messages).toBe("");
+    expect((await run("compile", allowed, { "sync-unsafe": "off", "version-vulnerable": "off" })).messages).toBe("");
   });
 
   test("a sensible cluster compiles without a message", async () => {

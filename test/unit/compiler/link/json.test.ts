@@ -130,7 +130,8 @@ test("a comment at the call allows a diagnostic about a value in the file", () =
 
 test("paths are relative to the including file, also in the browser", async () => {
   const files = {
-    "c.mesos": 'cluster c { os = debian12  firewall = none }\ninclude "a/nodes.mesos"\nensemble main on zk*',
+    "c.mesos":
+      'cluster c { os = debian12  firewall = none }\ninclude "a/nodes.mesos"\nensemble main on zk* { packaging = tarball  version = 3.9.7 }',
     "a/nodes.mesos": 'node zk[1..3] at json("h.json")',
     "a/h.json": JSON.stringify({ ...map, zk2: "a b" }, undefined, 1).replaceAll("\n", "\r\n"),
   };

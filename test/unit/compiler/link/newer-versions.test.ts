@@ -148,7 +148,7 @@ test("the package of a newer operating system can have any version", () => {
   expect(analysisOf(text).cluster?.roles[0]?.members[0]?.release).toBe("3.9.7");
 });
 
-test("a version that no Kafka bundles is a warning", () => {
+test("a version that no Kafka bundles is reported", () => {
   const unbundled = "warning release-unpackaged: not available with `packaging = kafka`";
   expect(findings(ensemble("3.9.7", "kafka"))).toEqual([unbundled]);
   expect(findings(ensemble("3.8.4", "kafka"))).toEqual([]);

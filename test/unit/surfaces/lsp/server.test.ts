@@ -26,9 +26,14 @@ async function codes(editor: Editor, name: string): Promise<unknown[]> {
     .map(({ code }) => code)
     .filter(
       (code) =>
-        !["logs-unpruned", "os-assumed", "tasks-unrestricted", "version-end-of-life", "version-unpinned"].includes(
-          String(code),
-        ),
+        ![
+          "logs-unpruned",
+          "os-assumed",
+          "sync-undecided",
+          "tasks-unrestricted",
+          "version-end-of-life",
+          "version-unpinned",
+        ].includes(String(code)),
     );
 }
 

@@ -16,7 +16,7 @@ import { strictFolder } from "../../../../helpers/folder.ts";
 import { followHelp } from "../../../../helpers/follow-help.ts";
 import { openTexts } from "../../../surfaces/lsp/in-memory.ts";
 
-const strict = { settings: settingsWith("os-assumed", "version-unpinned") };
+const strict = { settings: settingsWith("os-assumed", "release-unpackaged", "version-unpinned") };
 
 const servers = (cluster: string, block = ""): string =>
   `cluster c ${cluster}\nnode z[1..3] at 10.0.0.[1..3]\nensemble main on z* ${block}\n`;

@@ -39,17 +39,22 @@ describe("a cluster file", () => {
     ["3.5.2", "unset unset", `ZooKeeper 3.5.2 can ${lose} ${gap}`],
     ["3.5.3", "unset unset", `ZooKeeper 3.5.3 can ${lose} ${gap} and ZOOKEEPER-4785`],
     ["3.5.4", "-1 unset", `ZooKeeper 3.5.4 can ${lose} ZOOKEEPER-4785, and ${damage}`],
-    ...["3.5.5", "3.8.4", "3.9.0", "3.9.1", "3.9.3"].map((version) => [
-      version,
-      "-1 true",
-      `with \`forceSnapshotSync = true\`, ZooKeeper ${version} can ${damage}`,
-    ]),
+    ...["3.5.5", "3.8.4", "3.9.0", "3.9.1", "3.9.3"].map((version) => [version, "-1 true", undefined]),
     ["3.9.2", "-1 unset", `with \`snapshotSizeFactor = -1\`, ZooKeeper 3.9.2 can ${damage}`],
     ...["3.8.5", "3.9.4", "3.10.0"].map((version) => [version, "-1 unset", undefined]),
   ])("for %s generates or assumes %s", (version = "", values, message) => {
     expect(workaroundsIn(ensemble(version))).toEqual([values, values, values]);
     expect(messages(code, ensemble(version), given)).toEqual(message === undefined ? [] : [message]);
   });
+
+  test.each(["3.5.5", "3.8.4", "3.9.2", "3.9.3"])(
+    "for %s that forces snapshots gets a notice about their risk",
+    (version) => {
+      expect(messages(code, ensemble(version, "  forceSnapshotSync = true\n"), given)).toEqual([
+        `with \`forceSnapshotSync = true\`, ZooKeeper ${version} can ${damage}`,
+      ]);
+    },
+  );
 
   test("with mixed versions protects a server whichever one leads", () => {
     const source = ensemble("3.9.7", "  on z3 { version = 3.8.4 }\n");
