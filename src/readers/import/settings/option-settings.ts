@@ -93,7 +93,7 @@ function convertOption(
 function isRedundant(option: Option, configured: RecordValue, member: Member, hostName: HostName): boolean {
   const draftValue = optionValue(member, option.name);
   if (draftValue === undefined || hasUnsafeDefault(option.facts, member)) return false;
-  if (isAssumed(member.role.target, option.name)) return false;
+  if (member.role.members.length > 1 && isAssumed(member.role.target, option.name)) return false;
   return isSameValue(configured, withHosts(draftValue, hostName)) === true && !disablesDerivation(option, member);
 }
 

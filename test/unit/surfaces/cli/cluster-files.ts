@@ -7,7 +7,7 @@ masters on m[1..3]
 `;
 
 /** Has no diagnostics at all. Masters would have a notice about their log files. */
-export const currentCluster = validCluster.replace("masters on m[1..3]\n", "");
+export const currentCluster = validCluster.replace("\nmasters on m[1..3]", " { packaging = tarball  version = 3.9.7 }");
 
 /** Has an error: the quorum is not a majority. */
 export const invalidCluster = validCluster.replace(

@@ -96,7 +96,7 @@ test.each([
 // An address in 127.0.0.0/8 keeps `status` on this machine. The wildcard keeps the statement necessary.
 const unstated = `cluster c { os = debian12 }
 node z[1..3] at 127.0.0.[1..3]
-ensemble main on z* { clientPort = 1  clientPortAddress = 0.0.0.0 }
+ensemble main on z* { clientPort = 1  clientPortAddress = 0.0.0.0  forceSnapshotSync = true }
 `;
 const project = (): string => strictFolder({ "cluster.mesos": unstated });
 
