@@ -1,6 +1,11 @@
 // Forced snapshots damage znodes with new ACLs on the versions that Debian packages (ZOOKEEPER-4846).
-import { expect } from "vitest";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { assert, expect } from "vitest";
 import { programOf } from "../../bench/release.mjs";
+import type { Node } from "../e2e/boot/node.ts";
+import { leaderOf } from "../e2e/boot/zookeeper.ts";
+import { follow } from "../helpers/manual.ts";
 import { assertFinishes, assertNoOutage, assertSucceeded } from "./harness/assertions.ts";
 import { mirror, serveTarballs } from "./harness/blank-hosts.ts";
 import { prepareForOldRelease } from "./harness/checkout.ts";
@@ -8,7 +13,10 @@ import { clusterFile } from "./harness/cluster-files.ts";
 import { settings, ssh } from "./harness/divergence.ts";
 import { apply, defaultTimeout } from "./harness/driver.ts";
 import type { Environment } from "./harness/environment.ts";
+import { shell, writeOnHost } from "./harness/hosts.ts";
+import { manualScenario, onHost, prod } from "./harness/reader.ts";
 import { scenario } from "./harness/scenario.ts";
+import { startWorkload } from "./harness/workload.ts";
 
 const version = "3.9.7";
 
@@ -63,3 +71,48 @@ for (const [title, file, acls] of [
     },
   );
 }
+
+const page = readFileSync(join(import.meta.dirname, "../../docs/damaged-znodes.md"), "utf8");
+
+/** By path, the rest of each line that the manual's program prints. */
+async function listAcls(host: Node): Promise<Map<string, string>> {
+  await follow("docs/damaged-znodes.md#find-damaged-znodes", onHost(host));
+  const lines = (await shell(host, "grep write- ~/acls.txt")).split("\n");
+  return new Map(lines.map((line) => [line.slice(0, line.indexOf(" ")), line.slice(line.indexOf(" ") + 1)]));
+}
+
+manualScenario("the manual: damaged znodes are found and repaired", {}, async (reader) => {
+  const { lab, servers, terminal, edit, run } = reader;
+  for (const host of servers) await writeOnHost(host, "/var/tmp/Acls.java", /```java\n([^]*?)```/.exec(page)?.[1] ?? "");
+  edit(prod());
+  await run("mesosc apply");
+  const workload = startWorkload(lab, servers, { acls: "new" });
+  await workload.writes(15);
+  const isLeaderDamaged = async (): Promise<boolean> =>
+    (await listAcls(await leaderOf(lab, servers))).values().some((acl) => acl === "UNREADABLE");
+  for (let restarts = 0; !(await isLeaderDamaged()); restarts++) {
+    assert.isBelow(restarts, 12, "no restart has damaged a znode");
+    await run("mesosc restart");
+  }
+  await workload.stop();
+
+  const leader = await leaderOf(lab, servers);
+  await follow("docs/damaged-znodes.md#repair-unreadable-znodes: mesosc stop", terminal);
+  await follow("docs/damaged-znodes.md#repair-unreadable-znodes: sudo", onHost(leader), {
+    values: { "'ACL'": "world:anyone:cdrwa" },
+  });
+  await follow("docs/damaged-znodes.md#repair-unreadable-znodes: mesosc restore", terminal, {
+    values: { LEADER: leader.name.replace("z", "zk") },
+  });
+  for (const host of servers) expect([...(await listAcls(host)).values()]).not.toContain("UNREADABLE");
+
+  // Only the client has a record of the right ACLs.
+  const { faults } = await workload.finish(servers);
+  expect(faults.size).toBeGreaterThan(0);
+  for (const [path, fault] of faults) {
+    const [, owner = ""] = /instead of "[^"]*" of "([^"]*)"/.exec(fault) ?? assert.fail(fault);
+    const acl = `world:anyone:cdrwa${owner === "" ? "" : `,digest:${owner}:hash:r`}`;
+    await follow("docs/damaged-znodes.md#correct-a-wrong-acl", onHost(leader), { values: { ZNODE: path, "'ACL'": acl } });
+  }
+  expect(await workload.finish(servers)).toMatchObject({ copies: 3, lost: 0 });
+});

@@ -106,9 +106,10 @@ export async function assertRestored(
   }
   run.workload.expectRestore();
   const measurements = await run.workload.check(servers);
-  const failure = measurements.firstFault === undefined ? undefined : new Error(measurements.firstFault);
+  const [fault] = measurements.faults.values();
+  const failure = fault === undefined ? undefined : new Error(fault);
   report({ name: expect.getState().currentTestName ?? "a restore", failure, rollouts: [], measurements });
-  assert.isUndefined(measurements.firstFault);
+  assert.isUndefined(fault);
   assert.equal(measurements.copies, servers.length, "a server can't be read");
 }
 

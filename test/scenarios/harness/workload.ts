@@ -20,8 +20,7 @@ export interface Measurements {
   readonly copies: number;
   /** The number of znodes that are missing, unreadable or wrong on at least one server; undefined if none was read. */
   readonly lost: number | undefined;
-  /** Describes the first of those znodes. */
-  readonly firstFault: string | undefined;
+  readonly faults: Faults;
   /** The longest time between two acknowledged writes, or since the last one. */
   readonly outageSeconds: number;
 }
@@ -40,6 +39,8 @@ export interface Workload {
   expectRestore(): void;
   /** Pauses the client, reads these servers, stops and starts all of them, and reads them again. */
   check(hosts: readonly Node[]): Promise<Measurements>;
+  /** Ends the client. */
+  stop(): Promise<void>;
   /** Like `check`, but the client ends. */
   finish(hosts: readonly Node[]): Promise<Measurements>;
 }
@@ -112,7 +113,7 @@ export function startWorkload(lab: Lab, servers: readonly Node[], options: Workl
       acknowledged: history.acknowledgedRequests(),
       copies,
       lost: copies === 0 ? undefined : faults.size,
-      firstFault: faults.values().next().value,
+      faults,
       outageSeconds: outage,
     };
   }
@@ -132,6 +133,7 @@ export function startWorkload(lab: Lab, servers: readonly Node[], options: Workl
       stop = start();
       return measurements;
     },
+    stop: () => stop(),
     finish,
   };
 }
