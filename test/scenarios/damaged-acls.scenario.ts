@@ -83,7 +83,8 @@ async function listAcls(host: Node): Promise<Map<string, string>> {
 
 manualScenario("the manual: damaged znodes are found and repaired", {}, async (reader) => {
   const { lab, servers, terminal, edit, run } = reader;
-  for (const host of servers) await writeOnHost(host, "/var/tmp/Acls.java", /```java\n([^]*?)```/.exec(page)?.[1] ?? "");
+  for (const host of servers)
+    await writeOnHost(host, "/var/tmp/Acls.java", /```java\n([^]*?)```/.exec(page)?.[1] ?? "");
   edit(prod());
   await run("mesosc apply");
   const workload = startWorkload(lab, servers, { acls: "new" });
@@ -112,7 +113,9 @@ manualScenario("the manual: damaged znodes are found and repaired", {}, async (r
   for (const [path, fault] of faults) {
     const [, owner = ""] = /instead of "[^"]*" of "([^"]*)"/.exec(fault) ?? assert.fail(fault);
     const acl = `world:anyone:cdrwa${owner === "" ? "" : `,digest:${owner}:hash:r`}`;
-    await follow("docs/damaged-znodes.md#correct-a-wrong-acl", onHost(leader), { values: { ZNODE: path, "'ACL'": acl } });
+    await follow("docs/damaged-znodes.md#correct-a-wrong-acl", onHost(leader), {
+      values: { ZNODE: path, "'ACL'": acl },
+    });
   }
   expect(await workload.finish(servers)).toMatchObject({ copies: 3, lost: 0 });
 });

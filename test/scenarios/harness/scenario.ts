@@ -51,13 +51,12 @@ export function scenario(name: string, setup: Setup, body: (scenario: Scenario) 
   });
 }
 
-function dataLoss(
-  { lost, acknowledged, faults }: Measurements,
-  { mayLoseWrites = false }: Setup,
-): Error | undefined {
+function dataLoss({ lost, acknowledged, faults }: Measurements, { mayLoseWrites = false }: Setup): Error | undefined {
   if (lost === undefined) return new Error("no server serves clients");
   if (acknowledged === 0) return new Error("no write was acknowledged");
-  return lost > 0 && !mayLoseWrites ? new Error(`acknowledged writes were lost, such as ${faults.values().next().value}`) : undefined;
+  return lost > 0 && !mayLoseWrites
+    ? new Error(`acknowledged writes were lost, such as ${faults.values().next().value}`)
+    : undefined;
 }
 
 async function begin(setup: Setup, log: string): Promise<Scenario> {
