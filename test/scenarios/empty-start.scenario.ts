@@ -96,6 +96,8 @@ scenario(
     assertSucceeded(result);
     assert.include(result.output, "Its earlier backups on z1 are never pruned");
     await untilServing(run, run.servers);
-    await shell(z1, 'test -f "$1"', archive.slice("z1:".length));
+    const list = await run.checkout.run('mesosc restore prod.mesos --ssh-config "$SSH_CONFIG"');
+    assert.include(list.output, archive);
+    assert.include(list.output, "backup, different history");
   },
 );

@@ -46,7 +46,7 @@ MASKS = (
     (r"^(problem|obstacle \S+|silent|leaderless|here|drift|clock|data|preflight \w+ [a-z]+|drain \S+ \d+) .*", r"\1"),
     (r"^(report \S+ (clock|position|data \w+)|preflight (begin|end)) .*", r"\1"),
     (r"^(progress .*) \S+$", r"\1"),
-    (r"^(kept \S+) /.*", r"\1"),
+    (r"^(kept \S+|newest) /.*", r"\1"),
     (r"^locked \S+ (\S+) \d+$", r"locked \1"),
     (r"(backup .*) /backup/.*", r"\1"),
 )
