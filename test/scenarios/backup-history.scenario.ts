@@ -40,7 +40,7 @@ describe.skipIf(lacks(...rollouts))("an empty start beside backups", () => {
     await environment.boot(z1, z2, z3);
     execFileSync("cp", ["-a", saved, `${z1.proc()}/root/backup`]);
     await checkout.run("rm -r out out.deployed");
-    const started = await checkout.rollOut(file);
+    const started = await checkout.rollOut(file, "--set start_empty=main");
     assertSucceeded(started);
     expect.soft(started.output.split("The rollout has finished")[1]).toContain("mesosc restore");
     const afterStart = await backUp(3);

@@ -60,7 +60,7 @@ async function assertReturned(run: Scenario): Promise<void> {
 
 const baseline = declared("1..3");
 
-scenario("reinstalled servers without a state file are reminded of their backups", { baseline }, async (run) => {
+scenario("reinstalled servers without a state file don't start beside their backups", { baseline }, async (run) => {
   const { z1, z3 } = run.hosts;
   await abandon(run, withoutEnsemble, run.servers);
   for (const host of run.servers) await shell(host, "mv /var/lib/mesosc /var/lib/zookeeper/version-2 /root");
