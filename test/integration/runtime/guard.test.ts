@@ -329,5 +329,10 @@ test.skipIf(!isPossible).each([
 test.skipIf(lacks("shellcheck"))("shellcheck has no warnings", async () => {
   const tree = await compiled(`${apart}\nmasters on z1\nagents on z1 { work_dir = "/srv/$a" }`);
   const scripts = ["zookeeper", "mesos-master", "mesos-slave"].map((name) => `${tree}/etc/mesosc/${name}-guard.sh`);
-  expect(run("shellcheck", [...scripts, `${tree}/etc/mesosc/lib/guard.sh`])).toMatchObject({ status: 0, stdout: "" });
+  expect(
+    run("shellcheck", [
+      ...scripts,
+      ...["guard", "zookeeper-java-agent"].map((name) => `${tree}/etc/mesosc/lib/${name}.sh`),
+    ]),
+  ).toMatchObject({ status: 0, stdout: "" });
 });

@@ -17,6 +17,7 @@ unpack() {
 
 if [ -r "$jar" ] && [ "$(cksum <"$jar")" = "$(print_agent_jar | cksum)" ]; then exit 0; fi
 problem=$(unpack 2>&1) && exit 0
+# shellcheck disable=SC2154 # the guard sets these variables
 printf '%s\n' "mesosc: not starting $service: can't write $jar: $problem" \
   "Without that file, a full disk could corrupt its transaction log." "Correct that, then run: $start_command" >&2
 exit 1
