@@ -4,7 +4,13 @@ import { assert } from "vitest";
 import type { Node } from "../e2e/boot/node.ts";
 import { assertFailed, assertFinishes, assertNoOutage, assertRefuses, assertUntouched } from "./harness/assertions.ts";
 import { isServing, untilServing } from "./harness/assertions.ts";
-import { addresses, clusterFile, ignorePreflight } from "./harness/cluster-files.ts";
+import {
+  addresses,
+  clusterFile,
+  defaultInstallation,
+  ignorePreflight,
+  installations,
+} from "./harness/cluster-files.ts";
 import { pids, shell, waitFor, within, writeOnHost } from "./harness/hosts.ts";
 import { scenario, type Setup } from "./harness/scenario.ts";
 import { readTrees } from "./harness/workload.ts";
@@ -106,6 +112,7 @@ scenario("the power fails while the data directory moves", singleServer, async (
 });
 
 const secondEnsemble = `ensemble kafka on z* {
+  ${installations[defaultInstallation]}
   clientPort = 2182  peerPort = 2889  electionPort = 3889  admin.enableServer = false
   jvm { heap = 64MB }
 }

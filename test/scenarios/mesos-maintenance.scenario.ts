@@ -8,7 +8,7 @@ import { installPackages, installRealMesos } from "../e2e/boot/packages.ts";
 import { lacks, rollouts } from "../helpers/needs.ts";
 import { contractVersions, daemonsRoot, java8Home, mesosRoot } from "../integration/simulators/real-daemons.ts";
 import { assertSucceeded } from "./harness/assertions.ts";
-import { addresses, nodeRange } from "./harness/cluster-files.ts";
+import { installations, addresses, nodeRange } from "./harness/cluster-files.ts";
 import { defaultTimeout } from "./harness/driver.ts";
 import { openEnvironment, type Environment } from "./harness/environment.ts";
 import { shell, waitFor } from "./harness/hosts.ts";
@@ -117,7 +117,7 @@ it.skipIf(mesosRoot === undefined || lacks(...rollouts))(
     const hosts = Object.values(environment.hosts).slice(0, 6);
     const source = `cluster c { os = debian12  firewall = none  versions { mesos = ${contractVersions.mesos} } }
 ${nodeRange("1..6")}
-ensemble main on z[1..3] { jvm { heap = 64MB } }
+ensemble main on z[1..3] { ${installations.debian}  jvm { heap = 64MB } }
 masters on z[1..3] { service { restart_delay = 2s } }
 agents on z[3..6] { launcher = posix  resources { cpus = 2  mem = 1GB  disk = 1GB } }
 `;

@@ -44,7 +44,7 @@ export function clusterFile(settings: Settings = {}): string {
 }
 ${nodeRange("1..3")}
 ${agentHosts.map((name) => `node ${name} at ${addresses[name]}`).join("\n")}
-ensemble main on z[1..3] { jvm { heap = 64MB } }
+ensemble main on z[1..3] { ${installations.debian}  jvm { heap = 64MB } }
 masters on z[1..3] {
   environment { ${environment} }
   ${masters}
