@@ -196,15 +196,24 @@ async function leadAfterDiff(ensemble: Ensemble): Promise<void> {
   await ensemble.start(5);
 }
 
+const forced = "forceSnapshotSync = true";
+
+/** mesosc generates the remedy for the first defect. */
 const defects = [
-  { name: "a gap in the leader's log", version: "3.9.4", reproduce: syncFromLogWithGap, lost: [0, 600, 0] },
-  { name: "ZOOKEEPER-4785", version: debianRelease.version, reproduce: crashDuringSync, lost: [100, 100, 0] },
-  { name: "ZOOKEEPER-4925", version: "3.9.3", reproduce: leadAfterDiff, lost: [10, 0, 0, 0, 0] },
+  { name: "a gap in the leader's log", version: "3.9.4", reproduce: syncFromLogWithGap, lost: [0, 600, 0], remedy: "" },
+  {
+    name: "ZOOKEEPER-4785",
+    version: debianRelease.version,
+    reproduce: crashDuringSync,
+    lost: [100, 100, 0],
+    remedy: forced,
+  },
+  { name: "ZOOKEEPER-4925", version: "3.9.3", reproduce: leadAfterDiff, lost: [10, 0, 0, 0, 0], remedy: forced },
 ];
 
 describe.skipIf(lacks("java", "zookeeper", "mvn")).each(defects)(
   "$name on $version",
-  ({ version, reproduce, lost }) => {
+  ({ version, reproduce, lost, remedy }) => {
     async function countLostWith(settings: string): Promise<readonly number[]> {
       const release = version === debianRelease.version ? debianRelease : releaseOf(version);
       if (release === undefined) throw new Error(`ZooKeeper ${version} couldn't be installed`);
@@ -217,8 +226,8 @@ describe.skipIf(lacks("java", "zookeeper", "mvn")).each(defects)(
       expect(await countLostWith("snapshotSizeFactor = 0.33  forceSnapshotSync = false")).toEqual(lost);
     });
 
-    test("loses no write with mesosc's defaults", async () => {
-      expect(await countLostWith("")).toEqual(lost.map(() => 0));
+    test("loses no write with the remedy", async () => {
+      expect(await countLostWith(remedy)).toEqual(lost.map(() => 0));
     });
   },
 );

@@ -156,9 +156,9 @@ async function checkServers(check: Check, hosts: readonly Node[]): Promise<{ cop
   const running = await readCopies(check, hosts);
   compare(running, "before");
   const servers = [...running.keys()];
-  await Promise.all(servers.map((host) => shell(host, "service zookeeper stop")));
+  await controlAll("stop", servers);
   await waitFor("all servers to stop", () => !servers.some(isListening));
-  await Promise.all(servers.map((host) => shell(host, "service zookeeper start")));
+  await controlAll("start", servers);
   await waitFor("all servers to serve after the cold start", async () => {
     return (
       servers.every(isListening) && (await readTrees(check.lab, servers, check.password)).length === servers.length
@@ -168,6 +168,12 @@ async function checkServers(check: Check, hosts: readonly Node[]): Promise<{ cop
   if (restarted.size < servers.length) throw new Error("a server can't be read after the cold start");
   compare(restarted, "after");
   return { copies: servers.length, faults };
+}
+
+/** On systemd, `service` is slow, because it lists all units first. */
+async function controlAll(action: "start" | "stop", servers: readonly Node[]): Promise<void> {
+  const script = 'if [ -d /run/systemd/system ]; then systemctl "$1" zookeeper; else service zookeeper "$1"; fi';
+  await Promise.all(servers.map((host) => shell(host, script, action)));
 }
 
 /** The data of those hosts that serve clients. */
