@@ -79,6 +79,13 @@ export const exceptions: readonly Exception[] = [
   },
   {
     rule: "restarts",
+    versions: ["0.12.0"],
+    findings: ["zookeeper: files changed", "zookeeper: restart"],
+    reason: "Without the Java agent, a server keeps running after a failed write to its transaction log.",
+    announcement: "Every ZooKeeper server restarts once",
+  },
+  {
+    rule: "restarts",
     versions: before05,
     findings: [/^(zookeeper|mesos-master|mesos-slave): (restart|files changed|files unknown)$/],
     reason: "0.5.0 added the start guard, which keeps a service from starting without its data.",

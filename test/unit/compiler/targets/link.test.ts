@@ -19,7 +19,7 @@ function raw(manifest: object, ...options: readonly string[]): RawTarget {
 }
 
 const empty = { name: "service.hbs", text: "" };
-const guard = { values: empty, code: "" };
+const guard = { values: empty, code: "", exitOnLogError: "" };
 const backup = { values: empty, service: empty, timer: empty, cron: empty, code: "" };
 const firewall = {
   table: empty,
