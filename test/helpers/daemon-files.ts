@@ -8,8 +8,11 @@ export type Files = Readonly<Record<string, string>>;
 export const basicSettings =
   "tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=/var/lib/zookeeper\nclientPort=2181\nautopurge.purgeInterval=24\n";
 
-/** The lines that an ensemble requires to avoid the notice `sync-unsafe`. */
-export const safeSync = "snapshotSizeFactor=-1\nforceSnapshotSync=true\n";
+/** The line with which an ensemble of a current version avoids the notice `sync-unsafe`. */
+export const safeSync = "snapshotSizeFactor=-1\n";
+
+/** Without a version, every ensemble gets that notice. */
+export const withoutSyncNotice: Files = { "mesosc.json": '{ "severities": { "sync-unsafe": "off" } }' };
 
 /** The server lines start on line 7. A host without ports gets the usual ones. */
 export function zooCfg(hosts: readonly string[] = ["z1", "z2", "z3"], settings = basicSettings): string {

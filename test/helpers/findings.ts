@@ -10,7 +10,10 @@ import { drawMarked, markOf, readMarked } from "./marked.ts";
 /** Completes a snippet without nodes as the examples of codes are completed: m[1..3] with an ensemble and masters. */
 export function completeCluster(clusterFile: string): string {
   if (/^node /m.test(clusterFile)) return clusterFile;
-  return examplesOf({ bad: clusterFile, good: "" }).bad.whole["cluster.mesos"] ?? "";
+  const whole = examplesOf({ bad: clusterFile, good: "" }).bad.whole["cluster.mesos"] ?? "";
+  // A fix can append to the ensemble's block, so that block has only the test's own settings.
+  const added = / \{ forceSnapshotSync = true \}|\n? {2}forceSnapshotSync = true/g;
+  return clusterFile.includes("forceSnapshotSync") ? whole : whole.replaceAll(added, "");
 }
 
 /** Declares a test per title. The carets show what `code` must underline; without carets, it must not be reported. */

@@ -104,7 +104,9 @@ const needsNoSyncStatement =
 /** Adds `forceSnapshotSync` to the end of each line that declares an ensemble with servers. */
 function addSyncStatements(text: string, source: string): string {
   if (source.includes("forceSnapshotSync") || needsNoSyncStatement.test(source)) return text;
-  return text.replaceAll(/^ensemble \S+ +on [^#\n]*$/gm, (line) => appendToLine(line, ["forceSnapshotSync = true"]));
+  return text.replaceAll(/^ensemble \S+ +on [^#\n]*(?:$|\}(?= +#))/gm, (line) =>
+    appendToLine(line, ["forceSnapshotSync = true"]),
+  );
 }
 
 /** Adds settings to the block that begins in a line, or creates that block. */

@@ -128,7 +128,10 @@ function asInFiles(member: Member, files: ExistingFiles): Member {
 }
 
 function defectsOf(exposures: readonly Exposure[]): readonly SyncDefect[] {
-  return [...new Set(exposures.map(({ defect }) => defect))];
+  return firstOfEach(
+    exposures.map(({ defect }) => defect),
+    ({ name }) => name,
+  );
 }
 
 function describeExposures(ensemble: Ensemble, exposures: readonly Exposure[], versions: readonly Version[]): string {

@@ -194,13 +194,17 @@ test("observers in another data center, and an ensemble for Kafka", async () => 
     node kafka[1..3] at 10.1.1.[1..3]
 
     ensemble main on zk* {
-      observers = fra*
-      tickTime  = 3000
+      observers         = fra*
+      tickTime          = 3000
+      forceSnapshotSync = true
       jvm { heap = 4GB  options = ["-XX:+UseG1GC"] }
       on fra* { jvm { heap = 2GB } }
     }
 
-    ensemble kafka on kafka* { jvm { heap = 1GB } }
+    ensemble kafka on kafka* {
+      forceSnapshotSync = true
+      jvm { heap = 1GB }
+    }
     "
   `);
 });

@@ -7,7 +7,7 @@ import {
   checkFiles,
   mastersUrl,
   problemsIn,
-  safeSync,
+  withoutSyncNotice,
   walkthroughByHand,
   zooCfg,
   type Files,
@@ -75,7 +75,7 @@ describe("a server that the others list by name", () => {
   test.each([[[zooCfg(), zooCfg(), byAddress]], [[byAddress, byAddress, zooCfg()]]])(
     "can list them by address (%#)",
     async (lists) => {
-      expect(await outputOf(servers(lists.map((text) => text + safeSync)))).toMatch(
+      expect(await outputOf({ ...servers(lists), ...withoutSyncNotice })).toMatch(
         /no problems found: checked 3 ZooKeeper servers\n/,
       );
       expect(await outputOf(servers(lists), ["import", "."])).toContain("node z[1..3] at 10.0.0.[1..3]\n");
@@ -140,7 +140,7 @@ test.each([
   ["myid-zero", zooCfg().replace("server.1", "server.0")],
   ["zk-timing", zooCfg().replace("syncLimit=5", "syncLimit=30")],
 ])("%s is only a notice for an ensemble that works", async (code, text) => {
-  expect((await checkFiles({ "zoo.cfg": text + safeSync })).diagnostics).toMatchObject([
+  expect((await checkFiles({ "zoo.cfg": text, ...withoutSyncNotice })).diagnostics).toMatchObject([
     { code, severity: "information" },
   ]);
 });

@@ -6,7 +6,7 @@ import {
   composeFile,
   mastersUrl,
   mistakesIn,
-  safeSync,
+  withoutSyncNotice,
   zooCfg,
   type Files,
 } from "../../../helpers/daemon-files.ts";
@@ -93,7 +93,10 @@ describe("ZooKeeper servers", () => {
   });
 
   test("a split is reported", async () => {
-    const { diagnostics } = await checkFiles(inDirectories({ dev: right + safeSync, prod: wrong + safeSync }, false));
+    const { diagnostics } = await checkFiles({
+      ...inDirectories({ dev: right, prod: wrong }, false),
+      ...withoutSyncNotice,
+    });
     expect(diagnostics).toMatchObject([{ code: "server-list-mismatch", severity: "information" }]);
   });
 

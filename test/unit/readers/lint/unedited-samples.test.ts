@@ -1,6 +1,6 @@
 // The samples that ZooKeeper, Kafka, Solr and NiFi ship get no warning until somebody edits or uses them.
 import { expect, test } from "vitest";
-import { checkFiles, problemsIn, safeSync, zooCfg, type Files } from "../../../helpers/daemon-files.ts";
+import { checkFiles, problemsIn, withoutSyncNotice, zooCfg, type Files } from "../../../helpers/daemon-files.ts";
 
 const limits = "tickTime=2000\ninitLimit=10\nsyncLimit=5\n";
 const temporary = "dataDir=/tmp/zookeeper\nclientPort=2181\n";
@@ -12,7 +12,7 @@ const nifi = (dataDir: string, starts: string): Files => ({
   [nifiPath]: `${limits}dataDir=./state/${dataDir}\nserver.1=\n`,
   "nifi/nifi.properties": `nifi.state.management.embedded.zookeeper.start=${starts}\n`,
 });
-const ensemble = { "ensemble/zoo.cfg": zooCfg() + safeSync };
+const ensemble = { "ensemble/zoo.cfg": zooCfg(), ...withoutSyncNotice };
 
 test.each<[string, Files]>([
   [kafkaPath, kafka],

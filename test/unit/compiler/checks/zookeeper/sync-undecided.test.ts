@@ -175,7 +175,9 @@ describe.each([
 test.each(["true", "false"])(
   "`import` writes the servers' `forceSnapshotSync = %s`, and keeps the package",
   async (value) => {
-    const folder = strictFolder({ "cluster.mesos": servers("os = debian12", `forceSnapshotSync = ${value}`) });
+    const folder = strictFolder({
+      "cluster.mesos": servers("os = debian12", `forceSnapshotSync = ${value}`).replaceAll("127.", "10."),
+    });
     expect(await mesosc(["compile", "-o", "out"], { folder })).toMatchObject({ exitCode: 0 });
     const { results } = await mesosc(["import", "out"], { folder });
     expect(results).toMatch(new RegExp(`forceSnapshotSync += ${value}`));

@@ -138,6 +138,13 @@ describe("existing files", () => {
     expect(await notices(compose("3.8.4", { JVMFLAGS: "-Dzookeeper.forceSnapshotSync=true" }))).toEqual(damaged);
   });
 
+  test("with both settings get the affected versions once", async () => {
+    const { diagnostics } = await checkFiles(withLines("snapshotSizeFactor=-1\nforceSnapshotSync=true\n"));
+    expect(diagnostics).toMatchObject([
+      { code, label: expect.stringMatching(/^affected versions: ZOOKEEPER-4846 [^;]+$/) },
+    ]);
+  });
+
   test("get one notice for an ensemble, in their own syntax", async () => {
     expect(await notices(compose("3.9.4"))).toEqual([
       expect.stringMatching(

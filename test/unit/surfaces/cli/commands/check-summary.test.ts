@@ -6,9 +6,9 @@ import { describe, expect, test } from "vitest";
 import { mesosc } from "../../../../helpers/cli.ts";
 import { temporaryFolder } from "../../../../helpers/folder.ts";
 import { lacks } from "../../../../helpers/needs.ts";
-import { basicSettings, checkFiles, safeSync, zooCfg, type Files } from "../../../../helpers/daemon-files.ts";
+import { basicSettings, checkFiles, withoutSyncNotice, zooCfg, type Files } from "../../../../helpers/daemon-files.ts";
 
-const server = { "z1/zoo.cfg": zooCfg() + safeSync };
+const server = { "z1/zoo.cfg": zooCfg(), ...withoutSyncNotice };
 const manifest = "apiVersion: apps/v1\nkind: StatefulSet\nspec:\n  containers:\n    - image: zookeeper:3.9\n";
 const template = manifest.replace("3.9", "{{ .Values.tag }}");
 const advice = "(template for Kubernetes; run `helm template CHART | mesosc check -`)";
