@@ -77,6 +77,7 @@ const otherVariables = {
       "TRACES",
       "UPDATE",
       "VERDICT_EDITS",
+      "ZOOKEEPER",
       "ZOOKEEPER_VERSION",
     ],
   ],
