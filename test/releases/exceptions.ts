@@ -85,6 +85,12 @@ export const exceptions: readonly Exception[] = [
     announcement: "Every ZooKeeper server restarts once",
   },
   {
+    rule: "pipelines",
+    findings: [/^(plan|compile) (cluster|secrets|clients)\.mesos .*: exits with 1$/],
+    reason: "Each of these clusters has an ensemble, whose start script now adds the Java agent.",
+    announcement: "Every ZooKeeper server restarts once",
+  },
+  {
     rule: "restarts",
     versions: before05,
     findings: [/^(zookeeper|mesos-master|mesos-slave): (restart|files changed|files unknown)$/],
