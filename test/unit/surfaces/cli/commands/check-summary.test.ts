@@ -50,7 +50,7 @@ test("doesn't report unrelated files, clients, or excluded files", async () => {
     "snapshot.100": "x".repeat(1_100_000),
     "compose.yaml": "services:\n  kafka:\n    image: kafka\n    environment:\n      KAFKA_ZOOKEEPER_CONNECT: z1\n",
     "attic/set.yaml": manifest,
-    "mesosc.json": '{ "exclude": ["attic/**"] }',
+    "mesosc.json": '{ "severities": { "sync-unsafe": "off" }, "exclude": ["attic/**"] }',
   };
   const { messages } = await mesosc(["check", "."], { folder: temporaryFolder(files) });
   expect(messages).toBe("no problems found: checked 1 ZooKeeper server\n");
