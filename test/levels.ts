@@ -309,6 +309,7 @@ const areaParts: readonly Part[] = [
       "targets/zookeeper/{target.yaml,options/storage.yaml}",
       "src/compiler/link/roles/derive.ts",
       `${treeScripts}/exit/**`,
+      "docs/damaged-znodes.md",
     ],
     ...scenarios("damaged-acls full-disk lost-writes"),
   },

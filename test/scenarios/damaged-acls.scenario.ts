@@ -90,7 +90,7 @@ manualScenario("the manual: damaged znodes are found and repaired", {}, async (r
   const workload = startWorkload(lab, servers, { acls: "new" });
   await workload.writes(15);
   const isLeaderDamaged = async (): Promise<boolean> =>
-    (await listAcls(await leaderOf(lab, servers))).values().some((acl) => acl === "UNREADABLE");
+    [...(await listAcls(await leaderOf(lab, servers))).values()].includes("UNREADABLE");
   for (let restarts = 0; !(await isLeaderDamaged()); restarts++) {
     assert.isBelow(restarts, 12, "no restart has damaged a znode");
     await run("mesosc restart");

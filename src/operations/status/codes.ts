@@ -235,7 +235,7 @@ function describeDivergence({ service, node, other, why, digests }: DivergenceDa
   const remedies = {
     culprit: `To copy their data, run ${resync}`,
     unconfirmed: "Before you restart a server, see `mesosc explain data-diverged`",
-    past: `A restart may not clear the counter, so run ${resync}`,
+    past: `That is normal after it has received a snapshot while clients were writing. A restart may not clear the counter, so to clear it, run ${resync} when few clients write`,
   };
   return `different data than ${other}: ${why}${digests === undefined ? "" : `. ${remedies[digests]}`}`;
 }
@@ -250,7 +250,7 @@ The first is the digest counter. Since ZooKeeper 3.6, the leader sends a digest 
 
 If no server is named, run \`mesosc status\` again without \`--node\`. With \`localSessionsEnabled\`, a client must be writing at that time. If there is still no majority, read recently changed znodes from each running server to find the wrong values. Don't start a stopped voter before that: it can replace its data with the leader's, and then confirms the leader whether or not that is right. If a follower is wrong, start the stopped voters with \`--confirm\`, and resync that follower. If the leader is wrong, stop it with \`--confirm\`, then start the others by name, and then resync it. The stop records the disagreement, so \`status --ssh\` reports it until that resync.
 
-A counter lasts until its server restarts, so the followers of a repaired leader are still reported. A restart can count the same transactions again while it replays the log. To clear the report, resync those servers too, one at a time.
+A counter lasts until its server restarts, so a server that agrees with the leader again still gets a warning. It may have followed a leader with the wrong data. More often, it has received a snapshot while clients were writing, and counted a few mismatches until it had caught up, which is harmless. The counter doesn't distinguish these cases. A restart can count the same transactions again while it replays the log. To clear the warning, resync those servers one at a time, when few clients write.
 
 The second is that, in ten samples with the same leader, the server's last transaction ID (zxid) or its number of znodes can't result from the leader's history. Either it follows the leader of another ensemble, or it joined with another ensemble's data: ZooKeeper compares only zxids when a server joins. Find out which servers have the data that you need, and back it up. On each of the other servers, check the \`server.N\` lines, and replace the data with a copy of the leader's: see \`mesosc explain resync\`.`,
   bad: "ensemble main on m[1..3]",

@@ -104,6 +104,6 @@ function describeServer(
   // The repair of the culprits comes first.
   if (mismatches === 0 || divergence?.culprits.length) return [];
   return divergence === undefined
-    ? report({ other: "a former leader", why: `${counted}, but no new ones`, digests: "past" })
+    ? report({ other: "a leader", why: `${counted}, but no new ones`, digests: "past" })
     : report({ other: "a leader", why: `${counted}, and it is unknown whose data is wrong`, digests: "unconfirmed" });
 }
