@@ -84,7 +84,8 @@ function* counterRules(context: RuleContext, hasEndpoint: boolean): Iterable<Ale
     // Bugs in ZooKeeper can cause a mismatch on all servers.
     severity: "warning",
     summary: `The data on ${alertNode} has differed from the leader's digest`,
-    description: "A few mismatches are normal after a snapshot sync. `mesosc status` shows whether the data still differs.",
+    description:
+      "A few mismatches are normal after a snapshot sync. `mesosc status` shows whether the data still differs.",
   };
   yield {
     alert: "ZooKeeperFrequentElections",

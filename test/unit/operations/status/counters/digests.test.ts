@@ -65,7 +65,11 @@ test.concurrent.for<[string, Counter[], RegExp]>([
   ["a follower", [zero, growing, zero], /^1 degraded: .* no more failures.*z2 has diverged.*resync=z2:zookeeper/],
   ["the leader", [zero, growing, growing], /^1 degraded: .* is serving.*z1 has diverged.*resync=z1:zookeeper/],
   ["no culprit", [zero, growing, absent], /^1 degraded: .*the servers have different data(?!.*resync=)/],
-  ["an old count", [zero, constant, zero], /^1 warning: .* tolerates 1 failure.*normal after.*a snapshot.*may not clear the counter.*resync=z2/],
+  [
+    "an old count",
+    [zero, constant, zero],
+    /^1 warning: .* tolerates 1 failure.*normal after.*a snapshot.*may not clear the counter.*resync=z2/,
+  ],
   [
     "missing counters",
     [absent, absent, absent],
