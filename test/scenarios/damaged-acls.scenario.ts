@@ -100,7 +100,7 @@ manualScenario("the manual: damaged znodes are found and repaired", {}, async (r
   const leader = await leaderOf(lab, servers);
   await follow("docs/damaged-znodes.md#repair-unreadable-znodes: mesosc stop", terminal);
   await follow("docs/damaged-znodes.md#repair-unreadable-znodes: sudo", onHost(leader), {
-    values: { "'ACL'": "world:anyone:cdrwa" },
+    values: { LOGDIR: "/var/lib/zookeeper", "'ACL'": "world:anyone:cdrwa" },
   });
   await follow("docs/damaged-znodes.md#repair-unreadable-znodes: mesosc restore", terminal, {
     values: { LEADER: leader.name.replace("z", "zk") },

@@ -22,7 +22,7 @@ import { spanKey } from "../../model/spans.ts";
 import { productVersions } from "../../targets/facts/product-versions.ts";
 import { declareCheck, type Finding } from "../check.ts";
 import { suggestPackaging } from "../member-advice.ts";
-import { findAssumptions } from "../zookeeper/sync-undecided.ts";
+import { findAssumptions, lacksSafeDefault } from "../zookeeper/sync-undecided.ts";
 import { mustBeNamed, versionsInUse } from "./lifecycle.ts";
 
 export default declareCheck({
@@ -32,7 +32,7 @@ export default declareCheck({
   // Existing files run the version that they show.
   existingFiles: false,
   title: "version without a package",
-  why: `Each version of Debian and Ubuntu packages exactly one version of ZooKeeper. That version would run regardless of what the cluster file specifies, with its own defects, and without the options of newer versions. To run another one, set \`packaging = tarball\`. If you have a package from another source, name it in \`software { packages = […] }\`.
+  why: `Each version of Debian and Ubuntu packages exactly one version of ZooKeeper. That version would run regardless of what the cluster file specifies, with its own defects, and without the options of newer versions. To run another one, set \`packaging = tarball\`. If you have a package from another source, pin its version, as in \`software { packages = ["zookeeper=3.9.7-1"] }\`.
 
 If the cluster is already deployed, its files were generated for the packaged version, so naming that version changes nothing. The commands that you may need in an outage, such as \`status\`, \`restart\` and \`restore\`, work in spite of this error.
 
@@ -80,7 +80,8 @@ function adviseInstalling(members: readonly [Member, ...Member[]], release: Vers
   const lacksIPv6 = (member: Member): boolean =>
     member.node.address?.kind === "ipv6" && hasTrait(withRelease(member, version), "splits-addresses-at-colons");
   const packaging = members.some(lacksIPv6) ? undefined : suggestPackaging(role, members, version);
-  return packaging && advise`to run ${release}, set ${onlyOn(members, packaging)}`;
+  const risk = role.members.length > 1 && lacksSafeDefault(role, version) ? ", which can lose data" : "";
+  return packaging && advise`to run ${release}${risk}, set ${onlyOn(members, packaging)}`;
 }
 
 /** Moves the settings into an `on` block, if the role has other members, which must keep their packaging and version. */

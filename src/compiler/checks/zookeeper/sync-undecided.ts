@@ -8,6 +8,7 @@ import { isWritten } from "../../model/spans.ts";
 import { hasDefect, isNeededIn } from "../../targets/defaults.ts";
 import type { SyncDefect } from "../../targets/target.ts";
 import { dataVersion } from "../../catalog/newer-version.ts";
+import type { Version } from "../../catalog/version.ts";
 import type { Span } from "../../text/source.ts";
 import { declareEnsembleCheck } from "../check.ts";
 import { versionAdvice } from "../member-advice.ts";
@@ -27,7 +28,7 @@ export default declareEnsembleCheck({
 
 So an ensemble of several servers has no default there. For a new cluster, use a current version with \`packaging = tarball\`, which requires no such setting.
 
-If mesosc has deployed the cluster without the setting, \`forceSnapshotSync = true\` changes no file on its hosts. Plan the upgrade as a change of its own. For any other running cluster, \`mesosc import\` writes the value that is in use. The commands that you may need in an outage, such as \`status\`, \`restart\` and \`restore\`, work in spite of this error.`,
+If mesosc has deployed the cluster without the setting, \`forceSnapshotSync = true\` changes no file on its hosts. An \`allow\` comment for this error generates that value too. Plan the upgrade as a change of its own. For any other running cluster, \`mesosc import\` writes the value that is in use. The commands that you may need in an outage, such as \`status\`, \`restart\` and \`restore\`, work in spite of this error.`,
   bad: `
 cluster c { os = debian12  firewall = none }
 node z[1..3] at 10.0.0.[1..3]
@@ -41,9 +42,10 @@ ensemble main on z[1..3]
       const affected = members.filter(({ version }) => isNeededIn([version], target, option));
       const [first] = affected;
       if (first === undefined) continue;
-      const releases = formatList([...new Set(affected.map(({ release }) => release))]);
+      const isOneVersion = affected.every(({ release }) => release === first.release);
+      const subject = isOneVersion ? `${target.title} ${first.release}` : `these ${target.title} versions`;
       const prevented = prevents.filter((defect) => affected.some(({ version }) => hasDefect(version, defect)));
-      const damage = `with \`${option} = ${value}\`, a rolling restart of ${target.title} ${releases} can make znodes with a new ACL unreadable (${causes.name})`;
+      const damage = `with \`${option} = ${value}\`, a rolling restart of ${subject} can make znodes with a new ACL unreadable (${causes.name})`;
       const fixed = versionAdvice(cluster, [first, ...members], currentVersion(target) ?? first.version);
       yield {
         span: ensemble.span,
@@ -81,6 +83,13 @@ export function findAssumptions({ members, target }: Role): readonly Assumption[
     const isDerived = members.some(({ settings }) => settings.has(option) && !isWritten(settings.get(option)));
     return isDerived ? [{ option, value: String(value), prevents, causes }] : [];
   });
+}
+
+export function lacksSafeDefault({ target }: Role, version: Version): boolean {
+  return Object.entries(target.derived).some(
+    ([option, derivation]) =>
+      typeof derivation === "object" && "isAssumed" in derivation && isNeededIn([version], target, option),
+  );
 }
 
 /** The place where the cluster file asks for a fixed version, if only the operating system's package has the defects. */

@@ -56,6 +56,7 @@ test("a series that isn't packaged gets one error, whose help has the packaging"
 
 test.each([
   ["3.9.7", /^to run 3\.9\.7, set `packaging = tarball {2}user = zookeeper`;\nto keep the package/],
+  ["3.8.4", /^to run 3\.8\.4, which can lose data, set /],
   ["3.4.14", /^to keep the package, .* use 3\.8\.0 .*;\nto run 3\.4\.14, /],
 ])("the first advice for an unpackaged %s is the newer version", (version, advice) => {
   expect(help("release-unpackaged", versions(`zookeeper = ${version}`))).toMatch(advice);

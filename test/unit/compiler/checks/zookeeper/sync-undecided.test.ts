@@ -88,6 +88,13 @@ describe("sync-undecided", () => {
       "with `forceSnapshotSync = true`, a rolling restart of ZooKeeper 3.9.3 can make znodes with a new ACL unreadable (ZOOKEEPER-4846). Without it, a change of leader can lose acknowledged writes (ZOOKEEPER-4925)",
     ]);
   });
+
+  test("fits into a message on mixed systems", () => {
+    const { diagnostics } = analyzed(servers("os = debian12", "", "{ os = debian13 }"));
+    expect(diagnostics.filter(isError).map(messageOf)).toEqual([
+      expect.stringMatching(/^[^…]* these ZooKeeper versions [^…]*ZOOKEEPER-4785 and ZOOKEEPER-4925\)$/),
+    ]);
+  });
 });
 
 describe("release-unpackaged", () => {
