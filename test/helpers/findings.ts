@@ -12,8 +12,9 @@ export function completeCluster(clusterFile: string): string {
   if (/^node /m.test(clusterFile)) return clusterFile;
   const whole = examplesOf({ bad: clusterFile, good: "" }).bad.whole["cluster.mesos"] ?? "";
   // A fix can append to the ensemble's block, so that block has only the test's own settings.
-  const added = / \{ forceSnapshotSync = true \}|\n? {2}forceSnapshotSync = true/g;
-  return clusterFile.includes("forceSnapshotSync") ? whole : whole.replaceAll(added, "");
+  const statement = "(?:forceSnapshotSync = true|packaging = tarball  version = 3.9.7)";
+  const added = new RegExp(` \\{ ${statement} \\}|\\n {2}${statement}\\n| {2}${statement}`, "g");
+  return new RegExp(statement).test(clusterFile) ? whole : whole.replaceAll(added, "");
 }
 
 /** Declares a test per title. The carets show what `code` must underline; without carets, it must not be reported. */

@@ -163,7 +163,10 @@ amend node zk[1..3] at 10.1.0.[1..3]`,
     "prod.mesos": `
 cluster prod { os = debian12 }
 node zk[1..3] at 10.0.0.[1..3]
-ensemble main on zk* { backup { to = "/backup"  after = "rsync $1 vault:prod/" } }`,
+ensemble main on zk* {
+  packaging = tarball  version = 3.9.7
+  backup { to = "/backup"  after = "rsync $1 vault:prod/" }
+}`,
   },
   good: ["vault:prod", "vault:${cluster.name}"],
   complete: true,

@@ -101,11 +101,18 @@ function addStatements(text: string, source: string): string {
 const needsNoSyncStatement =
   /\b(?:version|zookeeper) += 3\.(?:4\.|5\.[0-4]\b|8\.[5-9]|9\.[24-9]|10\.)|\bos += (?:debian(?:[789]|1[01])|ubuntu(?:1|2[026]))/;
 
-/** Adds `forceSnapshotSync` to the end of each line that declares an ensemble with servers. */
+/** Such an example may depend on its installation of ZooKeeper. */
+const choosesInstallation = /\b(?:os|packaging|version|zookeeper) += /;
+
+/** Adds a fixed version, or else `forceSnapshotSync`, to the end of each line that declares an ensemble with servers. */
 function addSyncStatements(text: string, source: string): string {
   if (source.includes("forceSnapshotSync") || needsNoSyncStatement.test(source)) return text;
+  const statement = choosesInstallation.test(source)
+    ? "forceSnapshotSync = true"
+    : "packaging = tarball  version = 3.9.7";
+  // In a block, the blank line keeps the statement out of the alignment of the settings below it.
   return text.replaceAll(/^ensemble \S+ +on [^#\n]*(?:$|\}(?= +#))/gm, (line) =>
-    appendToLine(line, ["forceSnapshotSync = true"]),
+    appendToLine(line, [line.endsWith("{") ? `${statement}\n` : statement]),
   );
 }
 

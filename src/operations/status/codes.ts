@@ -235,7 +235,7 @@ function describeDivergence({ service, node, other, why, digests }: DivergenceDa
   const remedies = {
     culprit: `To copy their data, run ${resync}`,
     unconfirmed: "Before you restart a server, see `mesosc explain data-diverged`",
-    past: `That is normal after it has received a snapshot while clients were writing. A restart may not clear the counter, so to clear it, run ${resync} when few clients write`,
+    past: `A few are normal after a snapshot sync. To clear the counter, run ${resync}`,
   };
   return `different data than ${other}: ${why}${digests === undefined ? "" : `. ${remedies[digests]}`}`;
 }

@@ -98,7 +98,7 @@ test("the functions of a rollout take arguments, instead of using their callers'
 
 test("a caller supplies each variable from the environment", () => {
   const executor = [...sourcesIn("src/runtime/executor", ".py").values()].filter((text) =>
-    /\bCommand\b|\.probe\(/.test(text),
+    /\bCommand\b|\.(probe|call)\(/.test(text),
   );
   const listing = readFileSync(join(import.meta.dirname, "../../../src/surfaces/cli/commands/backups.ts"), "utf8");
   const status = readFileSync(join(import.meta.dirname, "../../../src/operations/ssh/host-reports.ts"), "utf8");

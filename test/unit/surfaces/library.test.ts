@@ -20,7 +20,7 @@ function project(files: Readonly<Record<string, string>>): string {
 }
 
 const use = `import { check, compile, format } from "mesosc";
-const { ok, diagnostics } = await check({ source: { text: ${JSON.stringify(invalidCluster.replace("debian12", "debian12  versions { mesos = 1.11.0 }"))} } });
+const { ok, diagnostics } = await check({ source: { text: ${JSON.stringify(invalidCluster.replace("debian12", "debian12  versions { mesos = 1.11.0 }").replace("main on m[1..3]", "$& { packaging = tarball  version = 3.9.7 }"))} } });
 const { nodes } = await compile({ source: { text: ${JSON.stringify(currentCluster)} } });
 console.log(ok, diagnostics.map((each) => each.code), [...nodes()].length, format("let a=1"));
 `;

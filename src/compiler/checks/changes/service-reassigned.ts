@@ -40,8 +40,10 @@ ensemble main on m[1..3]
 masters on m[1..3] { zk = main/mesos }`,
   },
   good: `
-ensemble main  on m[1..3]
-ensemble kafka on m[1..3] { clientPort = 2182  peerPort = 2889  electionPort = 3889 }
+ensemble main on m[1..3]
+ensemble kafka on m[1..3] {
+  clientPort = 2182  peerPort = 2889  electionPort = 3889
+}
 masters on m[1..3] { zk = main/mesos }`,
   *compare(cluster, previous): Iterable<Reassignment> {
     for (const [role, takeovers] of groupBy(findTakeovers(cluster, previous), ({ member }) => member.role)) {

@@ -24,6 +24,7 @@ export default declareCheck({
 mesosc compares each external ensemble with the managed ensembles of its own cluster, of the clusters that it amends, and of the other files that \`mesosc check\` checks in the same run. The list must have every voter, and may have observers. To list other addresses of the same servers, such as a load balancer, declare them with \`alias_of\` in the cluster that manages the ensemble.`,
   bad: `
 ensemble main on m[1..3]
+
 ensemble shared { servers = ["10.0.0.1:2181", "10.0.0.2:2181", "10.0.0.9:2181"] }
                             ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ differs from ensemble main
 masters on m[1..3] { zk = shared/mesos }`,

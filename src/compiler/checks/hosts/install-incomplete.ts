@@ -21,9 +21,11 @@ A tarball without an explicit \`version\` is an error, because the default versi
   bad: `
 cluster c { os = debian12  install = true }
 node z[1..3] at 10.0.0.[1..3]
-ensemble main on z[1..3] { packaging = confluent  version = 3.8.4 }
-^^^^^^^^^^^^^ not installed by mesosc`,
-  good: ["confluent", "confluent  software { packages = [confluent-kafka] }"],
+ensemble main on z[1..3] {
+^^^^^^^^^^^^^ not installed by mesosc
+  packaging = confluent  version = 3.8.4  forceSnapshotSync = true
+}`,
+  good: ["\n}", "\n  software { packages = [confluent-kafka] }\n}"],
   complete: true,
   *run({ install, roles }) {
     for (const { members } of roles) {

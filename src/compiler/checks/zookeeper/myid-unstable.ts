@@ -23,7 +23,7 @@ The cluster file therefore has to determine the IDs of servers whose addresses c
 node m[1..3] at json("hosts.json")
 ensemble main on m[1..3]
                  ^^^^^^^ IDs follow the order of the list`,
-  good: ["main on m[1..3]", 'main on m[1..3] { ids = { "10.0.0.1": 1, "10.0.0.2": 2, "10.0.0.3": 3 } }'],
+  good: ["main on m[1..3]", 'main on m[1..3] {\n  ids = { "10.0.0.1": 1, "10.0.0.2": 2, "10.0.0.3": 3 }\n}'],
   context: { otherFiles: { "hosts.json": '["10.0.0.1", "10.0.0.2", "10.0.0.3"]\n' } },
   *checkEnsemble(ensemble) {
     const unstable = ensemble.servers.filter(isUnstable).flatMap(({ member }) => member?.node ?? []);

@@ -14,7 +14,7 @@ ensemble main on z* {
   jvm { heap = 4GB  options = [$common] }
   backup { to = "/backup"  keep = 5 }
   users { solr = secret("env:A") }
-  peer_users { quorum = secret("env:B") }
+  peer_users { quorum = secret("env:B") }  forceSnapshotSync = true
 }
 client solr at 10.9.0.0/24 { user = solr }
 `;

@@ -25,7 +25,7 @@ const tolerated = new Set([
   // The setting is valid, but it requires another one, which the user adds next.
   ...["option-required", "requirement-unmet", "credentials-missing", "installation-invalid", "empty-value"],
   ...["tls-incomplete", "tls-mismatch", "peer-tls", "client-tls", "peer-authentication", "firewall-no-clients"],
-  ...["user-required", "default-unsafe"],
+  ...["user-required", "default-unsafe", "release-unpackaged"],
   // The setting is valid, but not together with another part of this cluster.
   ...["ensemble-even", "port-clash", "cgroups-unsupported", "kerberos-principal", "directive-breaks-service"],
 ]);

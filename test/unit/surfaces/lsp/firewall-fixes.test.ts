@@ -6,7 +6,7 @@ import { startEditorInProcess } from "./editor.ts";
 
 type Texts = Readonly<Record<string, string>>;
 
-const body = "node z[1..3] at 10.0.0.[1..3]\nensemble main on z*\n";
+const body = "node z[1..3] at 10.0.0.[1..3]\nensemble main on z* { forceSnapshotSync = true }\n";
 const ensemble = `cluster c { os = debian12 }\n${body}`;
 const answers = ["Add `firewall = nftables`", "Add `firewall = none`"];
 
@@ -28,7 +28,7 @@ async function inspect(texts: Texts, code = "firewall-missing"): Promise<{ error
   };
 }
 
-const base = `cluster prod { os = debian12 }\nnode z[1..3] at 10.0.0.[1..3] { firewall = none }\nensemble main on z*\n`;
+const base = `cluster prod { os = debian12 }\nnode z[1..3] at 10.0.0.[1..3] { firewall = none }\nensemble main on z* { forceSnapshotSync = true }\n`;
 const staging = (block: string): string => `include "prod.mesos"
 amend cluster staging${block}
 amend node z[1..3] at 10.1.0.[1..3] { drop firewall }

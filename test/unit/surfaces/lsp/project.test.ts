@@ -12,7 +12,7 @@ import { temporaryFolder } from "../../../helpers/folder.ts";
 
 const nodes = "node m[1..3] at 10.0.0.[1..3]\n";
 const main =
-  'cluster c { os = debian12  firewall = none  versions { mesos = 1.11.0-0.9.0 } }\ninclude "nodes.mesos"\nensemble main on m[1..3]\nmasters on m[1..3] { log_dir = "/var/log/mesos" }\n';
+  'cluster c { os = debian12  firewall = none  versions { mesos = 1.11.0-0.9.0 } }\ninclude "nodes.mesos"\nensemble main on m[1..3] { packaging = tarball  version = 3.9.7 }\nmasters on m[1..3] { log_dir = "/var/log/mesos" }\n';
 const files = { "cluster.mesos": main, "nodes.mesos": nodes };
 
 function workspace(texts: Readonly<Record<string, string>>, root = ".") {

@@ -487,8 +487,8 @@ test("the lens of a declaration lists the files of its nodes, and stays while th
     (await lenses()).map((lens) => editor.request<CodeLens>("codeLens/resolve", lens)),
   );
   expect(resolved.map(({ range, command }) => `${range.start.line}: ${command?.title ?? ""}`)).toEqual([
-    "1: 3 nodes, 21 to 28 files each",
-    "2: 3 nodes, 9 files each",
+    "1: 3 nodes, 22 to 29 files each",
+    "2: 3 nodes, 10 files each",
     "3: 3 nodes, 11 to 12 files each",
     "4: 8 files on m3",
   ]);

@@ -2,7 +2,7 @@
 import { assert, expect, test } from "vitest";
 import { helpText } from "../../../../../src/compiler/diagnostics/advice.ts";
 import { helpOf } from "../../../../../src/compiler/diagnostics/describe.ts";
-import { noSettings } from "../../../../../src/compiler/settings/settings.ts";
+import { noSettings, type Settings } from "../../../../../src/compiler/settings/settings.ts";
 import { diagnosticsOf } from "../../../../helpers/analyze.ts";
 import { completeCluster, messages, testMessages } from "../../../../helpers/findings.ts";
 
@@ -47,6 +47,9 @@ framework mesos-dns on m[1..2] { resolvers = [10.0.0.53]  ${settings} }`;
   );
 });
 
+/** An error would hide the notices. */
+const settings: Settings = { ...noSettings, severities: new Map([["sync-undecided", "off"]]) };
+
 testMessages(
   "logs-unpruned",
   {
@@ -69,13 +72,11 @@ testMessages(
     "the default": ["masters on m[1..3]\nagents on a[1..2]", 0],
     "no log files": ["masters on m[1..3] { log_dir = unset }", 0],
   },
-  { settings: noSettings },
+  { settings },
 );
 
 const suggestions = (text: string) =>
-  diagnosticsOf(text, { settings: noSettings }).filter(
-    ({ code }) => code.rank === "suggestion" && code.code !== "os-assumed",
-  );
+  diagnosticsOf(text, { settings }).filter(({ code }) => code.rank === "suggestion" && code.code !== "os-assumed");
 
 test.each([
   ['log_dir = "/logs"', /^remove `log_dir` from masters/],

@@ -68,7 +68,7 @@ test.concurrent.for<[string, Counter[], RegExp]>([
   [
     "an old count",
     [zero, constant, zero],
-    /^1 warning: .* tolerates 1 failure.*normal after.*a snapshot.*may not clear the counter.*resync=z2/,
+    /^1 warning: .* tolerates 1 failure.*normal after a snapshot sync.*clear the counter.*resync=z2/,
   ],
   [
     "missing counters",

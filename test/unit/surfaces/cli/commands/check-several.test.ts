@@ -18,6 +18,7 @@ const cluster = (name: string, more = "", at = "10.0.0.[1..3]", header = ""): st
   `cluster ${name} { os = debian12  firewall = none ${header} }\nnode z[1..3] at ${at}\nensemble main on z* ${more}\n`;
 const environment = (name: string, more: string): string => `include "a.mesos"\namend cluster ${name}\n${more}\n`;
 const moved = "amend node z[1..3] at 10.1.0.[1..3]";
+const stated = "{ forceSnapshotSync = true }";
 const otherPorts = "{ clientPort = 2182  peerPort = 2889  electionPort = 3889 }";
 
 test.each<readonly [string, Files, readonly string[]]>([
@@ -27,7 +28,15 @@ test.each<readonly [string, Files, readonly string[]]>([
   ["other ports", { "b.mesos": cluster("b", otherPorts) }, []],
   ["an alternative with the same name", { "b.mesos": cluster("a") }, []],
   ["an allow comment", { "b.mesos": cluster("b", "# mesosc: allow port-shared the successor") }, []],
-  ["mesosc.json", { "b.mesos": cluster("b"), "mesosc.json": '{ "severities": { "port-shared": "off" } }' }, []],
+  [
+    "mesosc.json",
+    {
+      "a.mesos": cluster("a", stated),
+      "b.mesos": cluster("b", stated),
+      "mesosc.json": '{ "severities": { "port-shared": "off" } }',
+    },
+    [],
+  ],
   ["an environment", { "b.mesos": environment("b", moved) }, []],
   ["an environment on its base's hosts", { "b.mesos": environment("b", "") }, ["b.mesos cluster-overlap"]],
   [

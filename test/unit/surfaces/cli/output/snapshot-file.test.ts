@@ -8,7 +8,7 @@ import { temporaryFolder } from "../../../../helpers/folder.ts";
 
 const cluster = `cluster c { os = debian13  firewall = none }
 node zk[1..3] at 10.0.0.[1..3]
-ensemble main on zk* { tls = true  maxClientCnxns = 100  users = { kafka: secret("env:KAFKA") } }
+ensemble main on zk* { tls = true  maxClientCnxns = 100  users = { kafka: secret("env:KAFKA") }  forceSnapshotSync = true }
 `;
 
 const project = (more: Readonly<Record<string, string>> = {}): string =>

@@ -14,7 +14,7 @@ test("a page has a title, an explanation, a bad and a good example", async () =>
 test("examples show the relevant lines, or whole cluster files with --full", async () => {
   expect((await mesosc(["explain", "quorum-wrong"])).results).not.toMatch(/cluster c\b/);
   const whole =
-    "cluster c { os = debian12  firewall = none  versions { mesos = 1.11.0 } }\nnode m[1..3] at 10.0.0.[1..3]\nensemble main on m[1..3]\nmasters on m[1..3]\n";
+    "cluster c { os = debian12  firewall = none  versions { mesos = 1.11.0 } }\nnode m[1..3] at 10.0.0.[1..3]\nensemble main on m[1..3] { packaging = tarball  version = 3.9.7 }\nmasters on m[1..3]\n";
   const { results } = await mesosc(["explain", "quorum-wrong", "--full"]);
   expect(results).toContain(`\nCorrect:\n\n${whole.replaceAll(/^(?=.)/gm, "    ")}`);
   const json = (await mesosc(["explain", "quorum-wrong", "--format", "json"])).results;
