@@ -59,7 +59,7 @@ ensemble main on z[1..3]
           ],
           ";\n",
         ),
-        followsFrom: fixedButIgnoredVersion(affected, option),
+        followsFrom: fixedButIgnoredVersion(affected, option) ?? packagingWithoutVersion(first),
       };
     }
   },
@@ -97,4 +97,9 @@ function fixedButIgnoredVersion(affected: readonly Member[], option: string): Sp
   const asksForFixed = ({ ignoredVersion, role: { target } }: Member): boolean =>
     ignoredVersion !== undefined && !isNeededIn([dataVersion(target, ignoredVersion.release)], target, option);
   return affected.every(asksForFixed) ? affected[0]?.ignoredVersion?.span : undefined;
+}
+
+/** `version-unpinned` is reported at `packaging = tarball`, whose version is only assumed. */
+function packagingWithoutVersion({ versionOrigin, packagingOrigin }: Member): Span | undefined {
+  return versionOrigin.kind === "default" && packagingOrigin.kind === "written" ? packagingOrigin.span : undefined;
 }
