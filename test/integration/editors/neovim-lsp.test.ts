@@ -309,7 +309,7 @@ EOF`;
       "cluster zk { os = debian13  firewall = nftables }",
       "node zk[1..3] at 10.0.0.[1..3]",
       "node m[1..3] at 10.0.1.[1..3]",
-      "ensemble main on zk*",
+      "ensemble main on zk* { packaging = tarball  version = 3.9.7 }",
       "client app at 10.30.0.0/24 { zk = main/app }",
       "client operators at 10.9.0.0/24 { uses = [main, masters] }",
       "masters on m*",
