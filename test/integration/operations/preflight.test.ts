@@ -15,7 +15,7 @@ const cluster = (comment = ""): string => `cluster c { os = debian12  firewall =
 node zk[1..3] at 127.0.0.[1..3]
 ensemble main on zk* {
   packaging = tarball
-  user      = "${userInfo().username}"
+  user      = "${userInfo().username}"  forceSnapshotSync = true
   jvm { home = "/nonexistent/jdk" } ${comment}
 }
 `;

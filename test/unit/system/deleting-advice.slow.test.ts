@@ -89,6 +89,9 @@ const exceptions: Readonly<Record<string, Readonly<Record<string, readonly strin
     "import/import.ts": ["delete the file first"],
     "init/init.ts": ["delete the file first"],
   },
+  "it is a temporary copy that the same guide has made": {
+    "docs/damaged-znodes.md": ["rm -r /var/tmp/zk-copy"],
+  },
   "the file is a marker or a record of mesosc, or has a process ID": {
     "rollout/install.sh": ["delete $PWD/installing-daemons"],
     "inputs/history_entry.py": ["delete its line"],
@@ -107,6 +110,7 @@ const exceptions: Readonly<Record<string, Readonly<Record<string, readonly strin
   },
   "it describes what can happen, and is no instruction": {
     "docs/adopt.md": ["delete the data"],
+    "docs/damaged-znodes.md": ["delete a znode that the leader can't read"],
     "docs/mesos/security.md": ["delete apps and jobs", "delete services"],
     "output-codes.ts": ["delete anything", "delete any file that you can write"],
     "path-clash.ts": ["rm -r` of"],

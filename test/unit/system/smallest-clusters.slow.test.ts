@@ -85,11 +85,9 @@ describe.each([...targets.daemons.values()])("$name", (daemon) => {
       const codes = diagnostics.map(({ code }) => code.code).filter((code) => !acceptedCodes.includes(code));
       const packaged = platform.packages?.["zookeeper"] ?? "unknown";
       const lacksSafePackage = packaging === "debian" && /^(?:3\.4\.|unknown)/.test(packaged);
-      // Kafka's distributions bundle 3.8.4.
+      // Apache Kafka bundles 3.8.4, and Confluent Platform a fixed version.
       const lacksSafeDefault =
-        packaging === "debian"
-          ? /^(?:3\.8\.0|3\.9\.[13]|unknown)/.test(packaged)
-          : ["kafka", "confluent"].includes(packaging);
+        packaging === "debian" ? /^(?:3\.8\.0|3\.9\.[13])/.test(packaged) : packaging === "kafka";
       const errors = [
         ...(lacksSafeDefault ? ["sync-undecided"] : []),
         ...(lacksSafePackage ? ["version-unpinned"] : []),

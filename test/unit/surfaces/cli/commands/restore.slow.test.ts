@@ -115,7 +115,7 @@ test("shows the plan, but changes nothing without the ensemble's name", async ()
 test("prints the plan that the guide shows", async () => {
   const read = (path: string): string => readFileSync(join(import.meta.dirname, "../../../../../docs", path), "utf8");
   const name = "prod-main-zk1-20261227T020700Z.tar";
-  const properties = { cluster: "prod", node: "zk1", time: "2026-12-27T02:07:00Z" };
+  const properties = { cluster: "prod", node: "zk1", version: "3.9.7", time: "2026-12-27T02:07:00Z" };
   const folder = temporaryFolder({ "c.mesos": read("examples/backup.mesos"), [name]: backupArchive({ properties }) });
   const clock = vi.spyOn(Date, "now").mockReturnValue(Date.parse("2026-12-27T02:19:00Z"));
   onTestFinished(() => clock.mockRestore());
