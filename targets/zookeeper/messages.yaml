@@ -1105,6 +1105,12 @@ messages:
       Check the free space, the quota and the owner of its data directories, and `dmesg` for disk errors. Once it can write,
       the server recovers by itself, unless it has `restart = no`
 
+  - text: Failed to fetch acls for …
+    cause: a znode has lost its ACL, because it got a new one while the server was receiving a snapshot (ZOOKEEPER-4846)
+    help: >-
+      If the other servers are healthy, resync this one while no client changes ACLs: see `mesosc explain resync`. Then follow
+      "Repair damaged znodes" in the manual, and upgrade ZooKeeper
+
   - text: Severe unrecoverable error, …
     inconclusive: true
     cause: the server stopped because one of its components failed, usually while writing to disk

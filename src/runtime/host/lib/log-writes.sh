@@ -45,6 +45,7 @@ read_logged_errors() {
 #           at org.apache.zookeeper.server.persistence.FileTxnLog.commit(FileTxnLog.java:378)
 #
 # The SyncThread also acknowledges the writes, so it can fail when the leader's socket closes (ZOOKEEPER-4409).
+# A thread dump has the same frames as a failed write, but no exception.
 classify_errors() {
   LC_ALL=C awk -v since="$1" '
     match($0, /^.?[0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9][ T][0-9][0-9]:[0-9][0-9]:[0-9][0-9]/) {
@@ -55,7 +56,6 @@ classify_errors() {
     follows_sync_thread && /java\.(lang\.NullPointer|net\.Socket)Exception/ { harmless++ }
     { follows_sync_thread = 0 }
     /Severe unrecoverable error, from thread/ { if (/from thread : SyncThread/) follows_sync_thread = 1; else harmless++ }
-    # A thread dump has the same frames, but no exception.
     !/[ \t]at [^ ]+\(/ { is_exception = /java\.[a-z.]+\.[A-Za-z]+Exception/ }
     is_exception && /[ \t]at [^ ]*\.FileTxnLog\.(append|commit|rollLog)\(/ { has_failed = 1; exit }
     END { print has_failed ? "failed" : "harmless " harmless + 0 }'

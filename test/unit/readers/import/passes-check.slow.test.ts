@@ -84,13 +84,8 @@ const compiledCases = fastGlob.sync("**/*.golden", { cwd: join(fixtures, "golden
   return original.checked === undefined ? [] : [{ name, original, checked: original.checked }];
 });
 
-/** A limit: without an operating system, a system package beside a tarball gets the tarball's version, which no system packages. */
-const knownLimits: Readonly<Record<string, readonly string[]>> = {
-  "shape/zookeeper-logs.golden": ["release-unpackaged"],
-};
-
 // Generated files don't name the operating system, and most don't name the version.
-test.each(compiledCases)("the generated files of $name", async ({ name: fixture, original, checked }) => {
+test.each(compiledCases)("the generated files of $name", async ({ original, checked }) => {
   const sources = Array.from(generate(checked).nodes(), ({ node, files }) => ({
     name: node,
     address: checked.nodes.find(({ name }) => name === node)?.address?.text,
@@ -100,5 +95,5 @@ test.each(compiledCases)("the generated files of $name", async ({ name: fixture,
   const allowed = failingCodes({ diagnostics: original.allowed });
   // A generated file has no units, so an unusual value that the cluster file stated with one can seem a mistake.
   const before = [...failingCodes(original), ...allowed, "unit-implausible"];
-  expect(failingCodes(imported).filter((code) => !before.includes(code))).toEqual(knownLimits[fixture] ?? []);
+  expect(failingCodes(imported).filter((code) => !before.includes(code))).toEqual([]);
 });
