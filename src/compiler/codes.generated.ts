@@ -77,6 +77,7 @@ export const knownCodes = indexCodes<KnownCode>([
   { code: "disk-filling", layer: "status", severity: "warning" },
   { code: "server-slow", layer: "status", severity: "warning" },
   { code: "response-large", layer: "status", severity: "warning" },
+  { code: "digest-mismatched", layer: "status", severity: "warning" },
   { code: "file-unrecognized", layer: "lint", severity: "error", allowable: false },
   { code: "compose-invalid", layer: "lint", severity: "error" },
   { code: "text-misread", layer: "lint", severity: "error" },

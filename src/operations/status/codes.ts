@@ -223,11 +223,8 @@ export interface DivergenceData {
   /** The leader's node, or a phrase such as `the other servers`. */
   readonly other: string;
   readonly why: string;
-  /**
-   * What the digests show. `culprit`: the other servers confirm that this one has the wrong data. `unconfirmed`: they don't.
-   * `past`: it agrees with the leader again, so that only its counter remains.
-   */
-  readonly digests?: "culprit" | "unconfirmed" | "past";
+  /** What the digests show. `culprit`: the other servers confirm that this one has the wrong data. `unconfirmed`: they don't. */
+  readonly digests?: "culprit" | "unconfirmed";
 }
 
 function describeDivergence({ service, node, other, why, digests }: DivergenceData): string {
@@ -235,7 +232,6 @@ function describeDivergence({ service, node, other, why, digests }: DivergenceDa
   const remedies = {
     culprit: `To copy their data, run ${resync}`,
     unconfirmed: "Before you restart a server, see `mesosc explain data-diverged`",
-    past: `A few are normal after a snapshot sync. To clear the counter, run ${resync}`,
   };
   return `different data than ${other}: ${why}${digests === undefined ? "" : `. ${remedies[digests]}`}`;
 }
@@ -250,14 +246,13 @@ The first is the digest counter. Since ZooKeeper 3.6, the leader sends a digest 
 
 If no server is named, run \`mesosc status\` again without \`--node\`. With \`localSessionsEnabled\`, a client must be writing at that time. If there is still no majority, read recently changed znodes from each running server to find the wrong values. Don't start a stopped voter before that: it can replace its data with the leader's, and then confirms the leader whether or not that is right. If a follower is wrong, start the stopped voters with \`--confirm\`, and resync that follower. If the leader is wrong, stop it with \`--confirm\`, then start the others by name, and then resync it. The stop records the disagreement, so \`status --ssh\` reports it until that resync.
 
-A counter lasts until its server restarts, so a server that agrees with the leader again still gets a warning. It may have followed a leader with the wrong data. More often, it has received a snapshot while clients were writing, and counted a few mismatches until it had caught up, which is harmless. The counter doesn't distinguish these cases. A restart can count the same transactions again while it replays the log. To clear the warning, resync those servers one at a time, when few clients write.
+A counter lasts until its server restarts, so the followers of a repaired leader still get the warning \`digest-mismatched\`.
 
 The second is that, in ten samples with the same leader, the server's last transaction ID (zxid) or its number of znodes can't result from the leader's history. Either it follows the leader of another ensemble, or it joined with another ensemble's data: ZooKeeper compares only zxids when a server joins. Find out which servers have the data that you need, and back it up. On each of the other servers, check the \`server.N\` lines, and replace the data with a copy of the leader's: see \`mesosc explain resync\`.`,
   bad: "ensemble main on m[1..3]",
   good: "ensemble main on m[1..3]  # mesosc: allow data-diverged m3 gets a resync on Monday",
-  message: (data) =>
-    `${data.service} on ${data.node} ${data.digests === "past" ? "had" : "has"} ${describeDivergence(data)}`,
-  label: (data) => `${data.digests === "past" ? "had " : ""}${describeDivergence(data)}`,
+  message: (data) => `${data.service} on ${data.node} has ${describeDivergence(data)}`,
+  label: describeDivergence,
 });
 
 export const fileOverrides = declare<{

@@ -131,6 +131,20 @@ Split the znode, or raise \`jute.maxbuffer\` on all servers and clients. The ser
   ...wording,
 });
 
+export const digestMismatched = declare<CounterData>({
+  code: "digest-mismatched",
+  severity: "warning",
+  title: "digest mismatches",
+  why: `The server has counted transactions after which its data differed from the leader's, but it agrees with the leader now. This warning doesn't change the exit code of \`mesosc status\`, unlike \`data-diverged\`, which reports a present difference.
+
+A few mismatches are normal when a server catches up from a snapshot while clients write, because a snapshot isn't atomic. But the counter doesn't distinguish that from an earlier divergence, in which the wrong data may have replaced the right data. If you haven't repaired a diverged server, and the count is large, check the znodes that your applications have changed recently.
+
+The counter lasts until the server restarts, and a restart can count the same transactions again while it replays the log. To clear the warning, resync the servers one at a time, while few clients write.`,
+  bad: "ensemble main on a*",
+  good: ["a*", "a*  # mesosc: allow digest-mismatched a1 received a snapshot on Monday"],
+  ...wording,
+});
+
 /** In the order in which they are reported: first the errors, which mean that data is at risk, or that requests are delayed now. */
 export const counterCodes = [
   logWriteFailed,
@@ -142,4 +156,5 @@ export const counterCodes = [
   diskFilling,
   serverSlow,
   responseLarge,
+  digestMismatched,
 ];

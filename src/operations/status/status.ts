@@ -260,7 +260,7 @@ export function divergedServices({ problems }: ClusterStatus): ReadonlyMap<Servi
   for (const { status, diagnostic } of problems) {
     if (status === undefined || diagnostic.code.code !== dataDiverged.code) continue;
     const { digests } = diagnostic.data as DivergenceData;
-    if (digests !== "past") diverged.set(status, digests === "culprit");
+    diverged.set(status, digests === "culprit");
   }
   return diverged;
 }

@@ -1,4 +1,4 @@
-// Reports `data-diverged` for the ensembles in which a server has counted digest mismatches.
+// Reports `data-diverged` or `digest-mismatched` for the ensembles in which a server has counted digest mismatches.
 //
 // The counter lasts until a restart, so only its growth shows a disagreement with the present leader. The servers of such an
 // ensemble are therefore read again, before and after a write. find-divergence.ts draws the conclusions.
@@ -9,6 +9,7 @@ import type { Role } from "../../../compiler/model/cluster.ts";
 import { healthOf } from "../../../compiler/model/health.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { dataDiverged, type DivergenceData } from "../codes.ts";
+import { digestMismatched } from "../counter-codes.ts";
 import { probeAgain } from "../members/diverged-servers.ts";
 import { zxidOf } from "../members/history.ts";
 import { probeService } from "../probe/probe-service.ts";
@@ -88,7 +89,7 @@ function describeServer(
   servers: readonly CountingServer[],
   divergence: Divergence | undefined,
 ): readonly Problem[] {
-  const { node, desired } = status.service;
+  const { node, desired, member } = status.service;
   const { mismatches = 0, isLeader = false } = servers.find(({ name }) => name === node.name) ?? {};
   const counted = `it has counted ${pluralize(mismatches, "digest mismatch", "digest mismatches")}`;
   const report = (data: Omit<DivergenceData, "service" | "node">): readonly Problem[] => [
@@ -103,7 +104,21 @@ function describeServer(
   }
   // The repair of the culprits comes first.
   if (mismatches === 0 || divergence?.culprits.length) return [];
-  return divergence === undefined
-    ? report({ other: "a leader", why: `${counted}, but no new ones`, digests: "past" })
-    : report({ other: "a leader", why: `${counted}, and it is unknown whose data is wrong`, digests: "unconfirmed" });
+  if (divergence !== undefined)
+    return report({
+      other: "a leader",
+      why: `${counted}, and it is unknown whose data is wrong`,
+      digests: "unconfirmed",
+    });
+  const diagnostic = diagnose(digestMismatched, member.span, {
+    service: desired.name,
+    node: node.name,
+    value: mismatches,
+    threshold: 1,
+    isPast: true,
+    problem: `${counted}, but its data agrees with the leader's now`,
+    cause: "a few are normal after a snapshot sync while clients write; many can mean that the data had diverged",
+    remedy: `To clear the counter, run \`mesosc apply --set resync=${node.name}:${desired.name}\` while few clients write`,
+  });
+  return [{ status, diagnostic }];
 }

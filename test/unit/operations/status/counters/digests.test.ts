@@ -68,7 +68,7 @@ test.concurrent.for<[string, Counter[], RegExp]>([
   [
     "an old count",
     [zero, constant, zero],
-    /^1 warning: .* tolerates 1 failure.*normal after a snapshot sync.*clear the counter.*resync=z2/,
+    /^0 warning: .* tolerates 1 failure.*digest mismatches on z2.*normal after a snapshot sync.*resync=z2/,
   ],
   [
     "missing counters",
