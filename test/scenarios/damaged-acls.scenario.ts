@@ -6,11 +6,11 @@ import { programOf } from "../../bench/release.mjs";
 import type { Node } from "../e2e/boot/node.ts";
 import { leaderOf } from "../e2e/boot/zookeeper.ts";
 import { follow } from "../helpers/manual.ts";
-import { assertFinishes, assertNoOutage, assertSucceeded } from "./harness/assertions.ts";
+import { assertFinishes, assertNoOutage, assertSucceeded, untilServing } from "./harness/assertions.ts";
 import { mirror, serveTarballs } from "./harness/blank-hosts.ts";
 import { prepareForOldRelease } from "./harness/checkout.ts";
-import { clusterFile } from "./harness/cluster-files.ts";
-import { settings, ssh } from "./harness/divergence.ts";
+import { clusterFile, defaultInstallation, installations } from "./harness/cluster-files.ts";
+import { settings, ssh, systemctl } from "./harness/divergence.ts";
 import { apply, defaultTimeout } from "./harness/driver.ts";
 import type { Environment } from "./harness/environment.ts";
 import { shell, writeOnHost } from "./harness/hosts.ts";
@@ -74,6 +74,24 @@ for (const [title, file, acls] of [
 
 const page = readFileSync(join(import.meta.dirname, "../../docs/damaged-znodes.md"), "utf8");
 
+/** Gives one znode an ACL number that doesn't exist, and another one a different ACL. */
+const damage = `import org.apache.zookeeper.server.*;
+public class Damage {
+  public static void main(String[] paths) throws Exception {
+    var data = new java.io.File("/var/lib/zookeeper");
+    var files = new org.apache.zookeeper.server.persistence.FileTxnSnapLog(data, data);
+    var database = new ZKDatabase(files);
+    database.loadDataBase();
+    var acl = DataNode.class.getDeclaredField("acl");
+    acl.setAccessible(true);
+    acl.set(database.getNode(paths[0]), 1_000_000L);
+    database.getDataTree().setACL(paths[1], org.apache.zookeeper.cli.AclParser.parse("world:anyone:ra"), 0);
+    files.save(database.getDataTree(), database.getSessionWithTimeOuts(), true);
+  }
+}`;
+
+const injectDamage = 'runuser -u zookeeper -- java -cp /usr/share/java/zookeeper.jar /var/tmp/Damage.java "$@"';
+
 /** By path, the rest of each line that the manual's program prints. */
 async function listAcls(host: Node): Promise<Map<string, string>> {
   await follow("docs/damaged-znodes.md#find-damaged-znodes", onHost(host));
@@ -85,17 +103,20 @@ manualScenario("the manual: damaged znodes are found and repaired", {}, async (r
   const { lab, servers, terminal, edit, run } = reader;
   for (const host of servers)
     await writeOnHost(host, "/var/tmp/Acls.java", /```java\n([^]*?)```/.exec(page)?.[1] ?? "");
-  edit(prod());
+  edit(prod().replace(installations[defaultInstallation], installations.debian));
   await run("mesosc apply");
   const workload = startWorkload(lab, servers, { acls: "new" });
-  await workload.writes(15);
-  const isLeaderDamaged = async (): Promise<boolean> =>
-    [...(await listAcls(await leaderOf(lab, servers))).values()].includes("UNREADABLE");
-  for (let restarts = 0; !(await isLeaderDamaged()); restarts++) {
-    assert.isBelow(restarts, 12, "no restart has damaged a znode");
-    await run("mesosc restart");
-  }
+  await workload.writes(30);
   await workload.stop();
+  // ZooKeeper causes the damage only in a race, so this writes the same result into each server's snapshot.
+  const paths = [...(await listAcls(reader.hosts.z1)).keys()];
+  const [unreadable = "", wrong = ""] = paths.filter((path) => /^\/tree.*\d$/.test(path));
+  await systemctl("stop", ...servers);
+  for (const host of servers) await writeOnHost(host, "/var/tmp/Damage.java", damage);
+  await Promise.all(servers.map((host) => shell(host, injectDamage, unreadable, wrong)));
+  await systemctl("start", ...servers);
+  await untilServing(reader, servers);
+  for (const host of servers) expect((await listAcls(host)).get(unreadable)).toBe("UNREADABLE");
 
   const leader = await leaderOf(lab, servers);
   await follow("docs/damaged-znodes.md#repair-unreadable-znodes: mesosc stop", terminal);
@@ -109,7 +130,7 @@ manualScenario("the manual: damaged znodes are found and repaired", {}, async (r
 
   // Only the client has a record of the right ACLs.
   const { faults } = await workload.finish(servers);
-  expect(faults.size).toBeGreaterThan(0);
+  expect([...faults.keys()]).toContain(wrong);
   for (const [path, fault] of faults) {
     const [, owner = ""] = /instead of "[^"]*" of "([^"]*)"/.exec(fault) ?? assert.fail(fault);
     const acl = `world:anyone:cdrwa${owner === "" ? "" : `,digest:${owner}:hash:r`}`;
