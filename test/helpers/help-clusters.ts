@@ -54,7 +54,11 @@ export const helpClusters: Readonly<Record<string, Texts>> = {
   "TLS for a Marathon that is too old": file(
     `cluster c { versions { marathon = 0.8.2 } }\nnode m[1..3] at 10.0.0.[1..3]\nensemble main on m*\nframework marathon on m1, m2 { tls = true  master = "zk://10.9.0.1:2181/mesos" }`,
   ),
-  "a TLS client of ZooKeeper 3.4": ensemble("", "client kafka at 10.3.0.0/24 { tls = true }", "os = debian11"),
+  "a TLS client of ZooKeeper 3.4": ensemble(
+    "",
+    "client kafka at 10.3.0.0/24 { tls = true }",
+    "os = debian11  firewall = none",
+  ),
   "a client port in the server lines of ZooKeeper 3.4": ensemble("advertiseClientPort = true", "", "os = debian11"),
   "several addresses with ZooKeeper 3.4": ensemble('otherPeerAddresses = ["${node.name}.b"]', "", "os = debian11"),
   "peer authentication with ZooKeeper 3.4.5": ensemble('peer_users { q = secret("env:PASSWORD") }', "", "os = debian8"),

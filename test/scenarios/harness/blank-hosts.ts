@@ -4,7 +4,7 @@ import { assert } from "vitest";
 import type { Node } from "../../e2e/boot/node.ts";
 import { installed } from "../../integration/compiler/clients/products.ts";
 import { assertSucceeded } from "./assertions.ts";
-import { controllerAddress } from "./cluster-files.ts";
+import { controllerAddress, labTarball } from "./cluster-files.ts";
 import type { Environment } from "./environment.ts";
 import { shell, waitFor } from "./hosts.ts";
 import { startInLab } from "./scripts.ts";
@@ -27,7 +27,7 @@ sed -E '/Depends:/s/ openssl( [(][^)]*[)])?(,|$)/ bash\\2/g' /status >/var/lib/d
 apt-get check
 update-alternatives --remove-all java || true
 userdel --force zookeeper || true
-rm -rf /etc/{,default/,init.d/}zookeeper /var/{lib,log}/zookeeper /{etc,lib}/systemd/system/zookeeper.service
+rm -rf ${labTarball.prefix} /etc/{,default/,init.d/}zookeeper /var/{lib,log}/zookeeper /{etc,lib}/systemd/system/zookeeper.service
 rm -f /usr/sbin/policy-rc.d /var/lib/man-db/auto-update
 [ ! -d /run/systemd/system ] || systemctl daemon-reload`;
 

@@ -12,6 +12,7 @@ import { exampleData, shownClusters } from "../../helpers/doc-pages.ts";
 import { followHelp, type Outcome } from "../../helpers/follow-help.ts";
 import { changedHelpClusters, helpClusters } from "../../helpers/help-clusters.ts";
 import { proseHelp } from "../../helpers/prose-help.ts";
+import { timeoutOf } from "../../helpers/suites.ts";
 
 /** Smallest first, so that each kind of help is repeated with a small cluster. */
 const clusters: readonly CorpusEntry[] = [
@@ -40,7 +41,10 @@ function kindOf({ code, help }: Outcome): string {
   return `${code} ${help.replaceAll(/`[^`]*`|[\d.]+/g, "")}`;
 }
 
-test("help resolves its diagnostic without causing an error, on every operating system", async () => {
+/** The test needs over three minutes of CPU time, and shares two cores with four other files. */
+const timeout = 2 * timeoutOf("unit");
+
+test("help resolves its diagnostic without causing an error, on every operating system", { timeout }, async () => {
   const outcomes: Outcome[] = [];
   const seen = new Set<string>();
   const follow = (
