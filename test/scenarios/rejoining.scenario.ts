@@ -9,6 +9,7 @@ import {
   clusterFile,
   harmlessSetting,
   ignorePreflight,
+  installations,
   network,
   nodeRange,
   nodesByName,
@@ -64,7 +65,8 @@ scenario("expired certificates between the servers are renewed", shortLived, asy
 });
 
 const keyStore = "/etc/server.pem";
-const withKeysOnHosts = (settings = "") => withTls.replace(/secret\(.*\)/, `"${keyStore}" ${settings}`);
+const withKeysOnHosts = (settings = "") =>
+  withTls.replace(/secret\(.*\)/, `"${keyStore}"  user = zookeeper  ${settings}`);
 
 async function copyKeys({ checkout, hosts }: Pick<Scenario, "checkout" | "hosts">): Promise<void> {
   for (const host of [hosts.z1, hosts.z2, hosts.z3])
@@ -110,10 +112,12 @@ scenario(
   },
 );
 
-const byName: Setup = { baseline: clusterFile({ nodes: nodesByName }) };
+/** Debian's version sends its own address to its peers, so that address must be right. */
+const named = { nodes: nodesByName, installation: installations.debian };
+const byName: Setup = { baseline: clusterFile(named), acls: "shared" };
 
 scenario("each server's own name resolves to 127.0.1.1", byName, async (run) => {
-  const changed = clusterFile({ nodes: nodesByName, settings: harmlessSetting });
+  const changed = clusterFile({ ...named, settings: harmlessSetting });
   for (const host of run.servers)
     await shell(host, `sed -i 's/.* ${host.name}.lab.test/127.0.1.1 ${host.name}.lab.test/' /etc/hosts`);
   await assertRefuses(run, changed, run.servers, ignorePreflight);
@@ -123,6 +127,7 @@ scenario("each server's own name resolves to 127.0.1.1", byName, async (run) => 
 });
 
 const withSasl = clusterFile({
+  installation: `${installations.tarball}  fips-mode = false`,
   settings: `quorum.auth.enableSasl = true
   quorum.auth.learnerRequireSasl = true
   quorum.auth.serverRequireSasl = true
