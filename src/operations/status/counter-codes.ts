@@ -29,7 +29,7 @@ Repair the disk, wait until the ensemble serves, and run \`mesosc restart zookee
 
 An ensemble's only voter has no peer to copy from. Keep it running until it has begun a new \`log.*\` file and completed a newer snapshot, which takes up to \`snapCount\` writes. Then restart it with \`--set unsafe=true\`.
 
-The evidence is the counter of unrecoverable errors in \`mntr\`, since ZooKeeper 3.6, and the server's text log. An error that the text log no longer explains counts as a failed write.`,
+The evidence is the counter of unrecoverable errors in \`mntr\`, since ZooKeeper 3.6, and the server's text log. An error that the text log doesn't explain, for example because that log was rotated, counts as a failed write.`,
   bad: "ensemble main on a*",
   good: ["a*", "a*  # mesosc: allow log-write-failed a1 restarts tonight"],
   ...wording,
