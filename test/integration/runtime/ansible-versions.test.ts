@@ -8,7 +8,7 @@ import { temporaryFolder } from "../../helpers/folder.ts";
 
 const cluster = `cluster c { os = debian12  firewall = none }
 node z[1..3] at 10.79.0.[1..3]
-ensemble main on z*
+ensemble main on z* { forceSnapshotSync = true }
 `;
 const ssh = `#!/bin/sh
 echo "$*" >>"$0.log"
@@ -16,6 +16,33 @@ echo 'ssh: connect to host: Connection refused' >&2
 exit 255
 `;
 const playbook = "ansible-playbook -i out/inventory.yml out/rollout.yml";
+
+/** A rollout wouldn't get past its first command without a host, so this action uses the playbook's connection directly. */
+const sendAction = `import sys
+from contextlib import suppress
+from pathlib import Path
+from ansible.plugins.action import ActionBase
+sys.path.append(str(Path(__file__).parent))
+from mesosc_ansible.connection import AnsibleConnection
+from mesosc_ansible.internals import Transport
+from mesosc_rollout.base.errors import UnreachableError
+from mesosc_rollout.hosts.connection import Command
+
+class ActionModule(ActionBase):
+    def run(self, tmp=None, task_vars=None):
+        out = Path(task_vars["playbook_dir"])
+        log, connection = out.parent / "ssh.log", AnsibleConnection(Transport(self, "z1", task_vars), out, "z1")
+        def count(send, *arguments):
+            log.write_text("")
+            with suppress(UnreachableError):
+                send(*arguments, "a test")
+            return len(log.read_text().splitlines())
+        change = count(connection.run, Command("z1/.services/zookeeper.sh", ("change",)))
+        install = count(connection.shell, "true", 60)
+        probe = count(connection.run, Command("z1/.services/zookeeper.sh", ("probe",)))
+        return {"failed": True, "msg": f"connections: change {change}, install {install}, probe {probe}"}
+`;
+const sendPlaybook = "[{ hosts: z2, gather_facts: false, tasks: [{ send: {}, delegate_to: z1 }] }]\n";
 
 describe.each(ansibles)("$name", ({ name, isPresent, environment }) => {
   /** Compiles the playbook, and runs a command. The output is on one line, because Ansible wraps its errors. */
@@ -75,6 +102,16 @@ class CallbackModule(CallbackBase):
     const { output, connections } = await run(command, { "plugins/future.py": plugin });
     expect(output).toMatch(/doesn't work with ansible-core \S+, which lacks _fixup_perms2\..* status 2$/);
     expect(connections).toEqual([]);
+  });
+
+  it.skipIf(!isPresent).each([
+    ["the environment", "export ANSIBLE_SSH_RETRIES=1"],
+    ["ansible.cfg", String.raw`printf '[ssh_connection]\nretries = 1\n' >ansible.cfg; export ANSIBLE_CONFIG=$PWD/ansible.cfg`],
+    ["a host variable", "mkdir out/host_vars; echo 'ansible_ssh_retries: 1' >out/host_vars/z1.yml"],
+  ])("repeats only a repeatable command, with retries in %s", async (_, setRetries) => {
+    const command = `${setRetries}; cp send.py out/action_plugins; cp send.yml out; ansible-playbook -i out/inventory.yml out/send.yml`;
+    const { output } = await run(command, { "send.py": sendAction, "send.yml": sendPlaybook });
+    expect(output).toContain("connections: change 1, install 1, probe 2");
   });
 
   it.skipIf(!isPresent)("fails without the generated inventory, instead of matching no host", async () => {

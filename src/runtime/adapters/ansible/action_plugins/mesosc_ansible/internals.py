@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
 from functools import reduce
 from pathlib import Path
 from typing import cast
@@ -30,6 +31,8 @@ REQUIRED = (
     "_transfer_file",
 )
 """The attributes of an action that this module uses."""
+RETRIES = "reconnection_retries"
+"""The option behind `retries` in ansible.cfg, ANSIBLE_SSH_RETRIES and `ansible_ssh_retries`."""
 PLUGIN_CHOICES = ("ansible_connection", "ansible_become", "ansible_become_method", "ansible_shell_type")
 """The variables that Ansible evaluates before it creates a connection, so that they can't be corrected afterward."""
 
@@ -85,6 +88,19 @@ class Transport:
         if self._connection.transport == "ssh":
             own = self._connection.get_option("ssh_extra_args") or ""
             self._connection.set_option("ssh_extra_args", f"{own} {arguments}")
+
+    @contextmanager
+    def without_retries(self) -> Iterator[None]:
+        """With `retries`, Ansible sends a command again if the connection is lost, even if the host has already run it."""
+        if not self._connection.has_option(RETRIES):
+            yield
+            return
+        own = self._connection.get_option(RETRIES)
+        self._connection.set_option(RETRIES, 0)
+        try:
+            yield
+        finally:
+            self._connection.set_option(RETRIES, own)
 
     def read(self, file: Path) -> bytes:
         """Reads a file on the controller, which may be encrypted with ansible-vault."""
