@@ -120,6 +120,8 @@ export interface NodeSetting {
   readonly text: string;
   readonly items?: readonly string[];
   readonly span: Span;
+  /** A field of the node's data that nothing refers to. It is meant for another tool, and could be a secret. */
+  readonly isUnusedData?: true;
 }
 
 interface RoleCommon {

@@ -1,4 +1,5 @@
 // The output of `mesosc export`. `npm run generate` derives its JSON Schema from these types.
+import { withSecretEntry } from "../../compiler/link/values/passwords.ts";
 import { heapOf } from "../../compiler/model/java/jvm-limits.ts";
 import { backupOf } from "../../compiler/model/backup.ts";
 import type { Client } from "../../compiler/model/clients/client.ts";
@@ -35,7 +36,7 @@ export interface NodeJson {
   readonly os: string;
   /** `nftables` or `none`. */
   readonly firewall: string;
-  /** Custom settings, such as `rack`. */
+  /** Custom settings, such as `rack`. Fields of data that nothing uses are left out. */
   readonly labels: Readonly<Record<string, string>>;
 }
 
@@ -132,12 +133,13 @@ export function exportJson(cluster: Cluster, selected?: ReadonlySet<string>): Ex
 }
 
 function nodeJson({ name, address, platform, firewall, settings }: Node): NodeJson {
+  const labels = [...settings.values()].filter(({ isUnusedData }) => isUnusedData !== true);
   return {
     name,
     address: address?.text ?? null,
     os: platform.name,
     firewall: firewall?.kind ?? "none",
-    labels: Object.fromEntries(Array.from(settings.values(), ({ key, text }) => [key, publicText(text, key)])),
+    labels: Object.fromEntries(labels.map(({ key, text }) => [key, publicText(withSecretEntry(text, key, []), key)])),
   };
 }
 

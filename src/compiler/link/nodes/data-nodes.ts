@@ -128,7 +128,7 @@ function readLabels(fields: readonly DatumEntry[], isUsed: (key: string) => bool
     // The editor would show a password among the node's labels.
     if (key === "address" || (!isUsed(key) && isMasked(value))) continue;
     const label = readLabel(key, value, isUsed(key) ? report : ignore);
-    if (label !== undefined) settings.set(key, label);
+    if (label !== undefined) settings.set(key, isUsed(key) ? label : { isUnusedData: true, ...label });
     else if (isUsed(key)) invalidKeys = new Set([...invalidKeys, key]);
   }
   return { settings, invalidKeys };

@@ -6,6 +6,7 @@ import schema from "../../../../../src/operations/export/export.schema.generated
 import { exportInBrowser as exportCluster } from "../../../../helpers/library.ts";
 import { mesosc } from "../../../../helpers/cli.ts";
 import { goldenCaseInputs } from "../../../../helpers/corpus.ts";
+import { temporaryFolder } from "../../../../helpers/folder.ts";
 
 const input = `cluster c { os = debian13 }
 let password = secret("env:PASSWORD")
@@ -112,4 +113,24 @@ test("the export of every golden case matches the schema", async () => {
 test("errors are reported instead of JSON", async () => {
   const outcome = await mesosc(["export", "-"], { input: input.replace("2d", "soon") });
   expect(outcome).toMatchObject({ exitCode: 1, results: "", messages: expect.stringContaining("wrong-type") });
+});
+
+test("labels leave out the fields of data that nothing uses, and mask a password that is used", async () => {
+  const unused = {
+    pw: "hunter2",
+    blob: "-----BEGIN PRIVATE KEY-----\nhunter2\n-----END PRIVATE KEY-----",
+    pin: ["hunter2"],
+  };
+  const host = { ip: "10.0.0.1", role: "zk", rack: "r1", heap: "2GB", db_pw: "hunter2", ...unused };
+  const folder = temporaryFolder({
+    "hosts.json": JSON.stringify({ z1: host }),
+    "c.mesos": `cluster c { os = debian13 }
+node * from json("hosts.json") { team = ops }
+ensemble main on role = zk { environment { HEAP = "\${node.heap}"  DB = "\${node.db_pw}" } }
+`,
+  });
+  const { results } = await mesosc(["export", "c.mesos"], { folder });
+  const [node] = (JSON.parse(results) as ExportJson).nodes;
+  expect(node?.labels).toEqual({ role: "zk", rack: "r1", heap: "2GB", db_pw: "(secret)", team: "ops" });
+  expect(results).not.toContain("hunter2");
 });
