@@ -241,6 +241,7 @@ const labels = {
   "hosts-scheme": "expected host:port",
   "hosts-credentials": "remove the credentials",
   "misplaced-credentials": "expected zk://user:password@host:port,…/path",
+  "stray-colon": "expected host:port, or user:password@",
   "incomplete-credentials": "expected user:password before the `@`",
   "slash-in-credentials": "the credentials contain `/`",
   "ensemble-in-url": "remove this",
@@ -259,7 +260,8 @@ const messages: Readonly<Record<ZkFault, (text: string) => string>> = {
     `${text === withheld ? "the value" : `\`${text}\``} is not a ZooKeeper URL: it must start with \`zk://\``,
   "no-servers": () => "the ZooKeeper URL has no servers",
   "empty-server": () => "the ZooKeeper URL has an extra comma",
-  "missing-port": (text) => `\`${text}\` has no port, and ZooKeeper clients require one`,
+  "missing-port": (text) =>
+    `${text === withheld ? "a server" : `\`${text}\``} has no port, and ZooKeeper clients require one`,
   "bad-port": (text) => `\`${text}\` is not a valid port`,
   "peer-port": (text) => `${text} is not ZooKeeper's client port`,
   blank: () => "the ZooKeeper URL contains whitespace",
@@ -267,6 +269,7 @@ const messages: Readonly<Record<ZkFault, (text: string) => string>> = {
   "hosts-scheme": (text) => `expected a list of host:port without \`zk://\` or a path, found \`${text}\``,
   "hosts-credentials": () => "expected a list of host:port, which cannot contain credentials",
   "misplaced-credentials": () => "the credentials in the ZooKeeper URL are repeated or contain `/`",
+  "stray-colon": () => "a `:` is followed by neither a port nor a password that ends with `@`",
   "incomplete-credentials": () => "the ZooKeeper credentials lack the user or the password",
   "slash-in-credentials": () =>
     "the ZooKeeper credentials contain `/`, which the daemon reads as the start of the path",

@@ -42,8 +42,9 @@ const word = /[\p{L}\p{N}]{1,200}/gu;
 const adviceWord = /^(?:secret|password|user|env|file|name|path)$/i;
 
 function wordsOf(text: string): readonly string[] {
-  // A message about the invalid escape in `ab\cd` quotes `\c`, and a `\n` isn't part of the word that follows it.
-  return [...(text.match(word) ?? []), ...(text.replaceAll(/\\./g, " ").match(word) ?? [])];
+  // A message about the invalid escape in `ab\cd` quotes `\c`, and a `\n` isn't part of the word that follows it. An
+  // unquoted value also ends at a letter outside ASCII.
+  return [...(text.match(word) ?? []), ...(text.replaceAll(/\\.|\P{ASCII}/gu, " ").match(word) ?? [])];
 }
 
 function wordsOutside(source: Source, passwords: readonly Span[]): readonly string[] {

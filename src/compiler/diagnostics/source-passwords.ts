@@ -13,6 +13,7 @@ import { findPasswords, looksRandom } from "../../support/plain-passwords.ts";
 import { lineAt, lineStart, position } from "../text/line-column.ts";
 import type { Range, Source, Span } from "../text/source.ts";
 import { mistyped } from "./nearest.ts";
+import { strayPasswordIn } from "./stray-password.ts";
 
 export type KeyTest = (name: string) => boolean;
 
@@ -116,9 +117,21 @@ function findOnInvalidLine({ source, start }: Span, takesPassword: KeyTest): rea
     const isKeyword = separator !== undefined || word === "secret" || word === "principal";
     if (isAfterKey && !isKeyword && !harmless.test(word))
       found.push({ source, start: offset + index, end: offset + index + word.length });
-    isAfterKey ||= takesPassword(word) || isUserTable(word, line, index) || (word === "zk" && line.includes("@"));
+    isAfterKey ||= takesPassword(word) || isUserTable(word, line, index);
+    const password = isAfterKey ? undefined : zkPasswordIn(word, line.slice(index));
+    if (password !== undefined)
+      return [...found, { source, start: offset + index + password, end: offset + line.length }];
   }
   return found;
+}
+
+/** The offset of a literal password in `rest`, which is a line from `word` on. The password can contain `@`, so its end is unknown. */
+function zkPasswordIn(word: string, rest: string): number | undefined {
+  if (!/^(?:zk|zk_hosts|master)$/.test(word)) return undefined;
+  const key = /^\w+(?: *=|: )? */.exec(rest)?.[0] ?? "";
+  const value = rest.slice(key.length);
+  const offset = /(?<!\$\{[\w.-]+\})@/.test(value) ? beforePassword.exec(value)?.[0].length : strayPasswordIn(value);
+  return offset === undefined ? undefined : key.length + offset;
 }
 
 /** In characters. A diagnostic quotes only a small part of a long line, and a word of megabytes would overflow the pattern's stack. */
@@ -279,20 +292,26 @@ const variable = /\$\{([\w.-]+)\}/g;
 /** A flag or a JAAS entry, even if its name is misspelled or its quote isn't closed. */
 const assignment = /(?<![\w.-])([\w.-]{1,200})[^\w"]?= ?(?:\\?["'])?(?=([^\s"'\\;]{1,200}))/g;
 
-/** Mistyped URLs. Each form captures the text before a password, and ends with the password. */
-const logins: readonly RegExp[] = [
-  // `zk:/user:password@host`, a missing colon, or a password with a slash or a space.
-  /((?<![\w.-])[\w.-]{1,64}:|\bzk:\/\/)(?<!\b(?:env|file):)(?![/ ])([^"@:,\n]{1,200})(?=@(?!sha\d+:))/g,
-  // A reference to an ensemble. Its password can contain any punctuation, and a variable can supply the user too.
-  /(\b(?:zk|master) {0,99}= {0,99}(?:"?[\w.-]{0,64}:(?!\/\/)|"(?=\$)))([^"\n]{1,200})(?=@)/g,
-  // A missing `@`.
-  /(\bzk:\/\/[\w.-]{1,64}:)(?!\d+\W)([^"@:,/\s]{1,200})(?=:\d)/g,
-];
+/** A mistyped URL: `zk:/user:password@host`, a missing colon, or a password with a slash or a space. The group precedes the password. */
+const login = /((?<![\w.-])[\w.-]{1,64}:|\bzk:\/\/)(?<!\b(?:env|file):)(?![/ ])([^"@:,\n]{1,200})(?=@(?!sha\d+:))/g;
+
+/** The value of a key that takes a ZooKeeper URL or a reference, or such a URL anywhere. */
+const zkValue =
+  /(?:\b(?:zk|zk_hosts|master) {0,99}= {0,99}(?![\w.]{1,99}\(|[ [{])|(?=\bzk:\/\/))("[^"\n]{1,2000}|[^\s"]{1,2000})/g;
+/** The quote, the scheme and the user, as far as they are there. */
+const beforePassword = /^"?(?:zk:?\/+)*(?:[\w.-]{0,64}:)?/i;
 
 /** Searches the whole text, because a URL with a mistake can be several tokens. */
 function* findLogins(text: string): Iterable<Range> {
-  if (!/@|zk:/.test(text)) return;
-  for (const { 0: whole, 1: before = "", index } of logins.flatMap((form) => [...text.matchAll(form)]))
+  for (const { 0: whole, 1: value = "", index } of text.matchAll(zkValue)) {
+    const start = index + whole.length - value.length;
+    const hasStray = strayPasswordIn(value) !== undefined;
+    const end = hasStray ? value.length : value.lastIndexOf("@");
+    const offset = value.includes("@") ? beforePassword.exec(value)?.[0].length : strayPasswordIn(value);
+    if (offset !== undefined && offset < end) yield { start: start + offset, end: start + end };
+  }
+  if (!text.includes("@")) return;
+  for (const { 0: whole, 1: before = "", index } of text.matchAll(login))
     yield { start: index + before.length, end: index + whole.length };
 }
 

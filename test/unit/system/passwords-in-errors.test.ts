@@ -7,6 +7,7 @@ import { printText } from "../../../src/compiler/diagnostics/formats/text.ts";
 import { diagnosticsOf } from "../../helpers/analyze.ts";
 import { mesosc } from "../../helpers/cli.ts";
 import { temporaryFolder } from "../../helpers/folder.ts";
+import { Random } from "../../helpers/oracle/random.ts";
 
 const header = "cluster c { os = debian12 }\nnode z[1..3] at 10.0.0.[1..3]\n";
 const ensemble = (line: string): string => `${header}ensemble main on z* {\n  ${line}\n}\n`;
@@ -92,6 +93,91 @@ test.each([
   "ssl.clientAuth = needed",
 ])("keeps %s readable", (line) => {
   expect(printText(diagnosticsOf(ensemble(line)))).toContain(line);
+});
+
+describe("a malformed reference or ZooKeeper URL", () => {
+  const servers = "10.0.0.1:2181,10.0.0.2:2181";
+  const places: readonly ((value: string) => string)[] = [
+    (value) => masters(`zk = ${value}`),
+    (value) => masters(`zk = ${value}  oops = 1`),
+    (value) => `let url = ${value}\n${masters("zk = $url")}`,
+    (value) => marathon(`master = ${value}`),
+    (value) => `${masters("")}agents on z2 { master = ${value} }\n`,
+    (value) => `${masters("")}framework chronos on z1 { zk_hosts = ${value} }\n`,
+    (value) => `${ensemble("")}client app at 10.9.0.1 { zk = ${value} }\n`,
+  ];
+
+  /** A password is only recognizable by the `:` before it or the `@` after it, so one of them remains. */
+  function malformed(random: Random): string {
+    const scheme = random.pick(["", "", "", "zk://", "zk://", "zk:/", "zk//", "zk:", "ZK://", "zk://zk://"]);
+    const sign = random.chance(40) ? "" : random.pick([..."!#%&'()*+,-./:;<=>?@@@[]^_`{|}~é "]);
+    const [colon, at] = random.pick([
+      [":", ""],
+      [":", ""],
+      [":", "@@"],
+      [":", ":"],
+      [":", "/"],
+      [":", " "],
+      ["::", ""],
+      ["", "@"],
+      ["@", "@"],
+      [":", "@"],
+    ]);
+    const location = random.pick([
+      "main/mesos",
+      "main",
+      "/mesos",
+      "",
+      "mian/mesos",
+      "main//mesos",
+      "z1/mesos",
+      `${servers}/mesos`,
+      `${servers},/mesos`,
+    ]);
+    // After an `@` in the password, its end would be part of a valid host name.
+    const end = sign === "@" && location.startsWith(servers) ? "/mesos" : location;
+    // Without the colon, one in the password would make its start a part of the user.
+    if (colon === "" && sign === ":") return malformed(random);
+    return `${scheme}${random.pick(["mesos", "mesos", "a.b-c", ""])}${colon}plugh${sign}xyzzy${at}${end}`;
+  }
+
+  test.each(places.map((place, index) => [index, place] as const))(
+    "reveals no part of its password in place %i",
+    (index, place) => {
+      const random = new Random(`references ${index}`);
+      const values = Array.from({ length: 40 }, () => `"${malformed(random)}"`);
+      // Without quotes or a key, nothing shows that the value of a variable is a reference.
+      const unquoted =
+        index === 2 ? [] : values.slice(0, 15).flatMap((value) => [value.slice(1, -1), value.slice(0, -1)]);
+      const leaked = [...values, ...unquoted].filter((value) => leaks(reportsOf(diagnosticsOf(place(value)))));
+      expect(leaked.join("\n")).toBe("");
+    },
+  );
+
+  test.each(["zk::plughéxyzzy@@", '"plugh@10.0.0.1:5050"', '"mesos:plugh@xyzzy/mesos"'])(
+    "reveals no part of %s",
+    (value) => {
+      expect(
+        places
+          .map((place) => place(value))
+          .filter((file) => !file.startsWith("let url = zk") && leaks(reportsOf(diagnosticsOf(file)))),
+      ).toEqual([]);
+    },
+  );
+
+  test.each(["text", "json", "sarif", "github", "gitlab"])(
+    "reveals nothing from a flag or from data as %s",
+    async (format) => {
+      const folder = temporaryFolder({
+        "c.mesos": `let url = ""\n${masters("zk = $url")}agents on z2 { master = json("data.json#/url") }\n`,
+        "data.json": '{ "url": "zk://mesos:xyzzy/mesos" }',
+      });
+      const command = ["check", "c.mesos", "-D", "url=mesos:plugh/mesos", "--format", format];
+      const { results, messages } = await mesosc(command, { folder });
+      expect(results + messages).toContain("zk-malformed");
+      expect(results + messages).not.toMatch(/plugh|xyzzy/);
+    },
+  );
 });
 
 test("masks an option that only its target marks as sensitive", () => {

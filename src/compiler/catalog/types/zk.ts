@@ -1,5 +1,6 @@
 // ZooKeeper connection strings (`zk://host:port,…/path` or `host:port,…`), paths, and the address of the master.
 import { diagnose } from "../../diagnostics/code.ts";
+import { strayPasswordIn } from "../../diagnostics/stray-password.ts";
 import { emptyValue, withheld, wrongType, zkMalformed, type ZkFault } from "../codes.ts";
 import { partSpan, plainText, type Datum } from "../datum.ts";
 import { groupBy } from "../../../support/group-by.ts";
@@ -78,6 +79,7 @@ function readZkUrl(datum: Datum, option: Option, report: Report): Value | undefi
   if (text === "") return report(diagnose(emptyValue, datum.span, { key: option.name }));
   if (hasMisplacedCredentials(text, option))
     return reportWithoutText(text.startsWith("zk://") ? "misplaced-credentials" : "scheme", datum, option, report);
+  if (strayPasswordIn(text) !== undefined) return reportWithoutText("stray-colon", datum, option, report);
   const url = splitZkUrl(text);
   if (url === undefined)
     return report(diagnose(zkMalformed, partSpan(datum, 0, text.length), { fault: "scheme", text, key: option.name }));
@@ -86,8 +88,11 @@ function readZkUrl(datum: Datum, option: Option, report: Report): Value | undefi
   if (path.includes("@") && servers.some((name) => !name.includes(":")))
     return reportWithoutText("misplaced-credentials", datum, option, report);
   const start = text.length - path.length - servers.join(",").length;
-  const value = readLocation(datum, start, option, report, credentials && showCredentials(datum.span));
-  return value && credentials !== undefined ? { ...value, credentials: new Secret(credentials) } : value;
+  if (credentials === undefined) return readLocation(datum, start, option, report, undefined);
+  // The apparent servers may be the end of a password with `@`, as in `zk://mesos:hunter@2/mesos`.
+  const withhold: Report = ({ data }) => reportWithoutText((data as { fault: ZkFault }).fault, datum, option, report);
+  const value = readLocation(datum, start, option, withhold, undefined);
+  return value && { ...value, credentials: new Secret(credentials) };
 }
 
 type ZkUrlValue = Extract<Value, { kind: "zk" }>;
@@ -226,6 +231,7 @@ export const zkHosts: ValueType = {
       }
       const text = plainText(item);
       if (text === undefined || text === "") return rejectValue(item, option, this.expects(option), report);
+      if (strayPasswordIn(text) !== undefined) return reportWithoutText("stray-colon", item, option, report);
       if (text.includes("://"))
         return report(diagnose(zkMalformed, item.span, { fault: "hosts-scheme", text, key: option.name }));
       const read = readServers(item, text, 0, option, report);
@@ -248,7 +254,8 @@ export const master: ValueType = {
   expects: () => "an ensemble's path such as main/mesos, a zk:// URL, or host:port",
   read(datum, option, report) {
     const text = plainText(datum);
-    if (text !== undefined && /^(?:https?:\/\/)?[^\s/,:]+:\d{1,5}$/.test(text)) return { kind: "text", text };
+    // Any other word before `@` could be a password.
+    if (text !== undefined && /^(?:https?:\/\/|master@)?[^\s/,:@]+:\d{1,5}$/.test(text)) return { kind: "text", text };
     return zk.read(datum, option, report);
   },
 };

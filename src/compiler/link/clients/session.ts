@@ -5,6 +5,7 @@ import { rejectValue } from "../../catalog/types/text.ts";
 import type { Value } from "../../catalog/value.ts";
 import { referenceIn } from "../../catalog/zk-reference.ts";
 import { diagnose } from "../../diagnostics/code.ts";
+import { strayPasswordIn } from "../../diagnostics/stray-password.ts";
 import type { Client, ClientSession, Written } from "../../model/clients/client.ts";
 import { ensembleMissing } from "../codes.ts";
 import type { ClientContext } from "../context.ts";
@@ -61,7 +62,9 @@ function readLocation(entry: Entry, { name, product }: Header, context: ClientCo
   const reference = referenceIn(datum);
   if (reference?.hasCredentials === true) {
     const expected = "an ensemble's path without credentials";
-    const hint = `a client authenticates with SASL: add its password to the ensemble's \`users\`, and write \`zk = ${reference.location}  user = NAME\``;
+    // An unknown name may be the end of a password with `@`.
+    const location = ensembles.has(reference.location.split("/", 1)[0] ?? "") ? reference.location : "ENSEMBLE/PATH";
+    const hint = `a client authenticates with SASL: add its password to the ensemble's \`users\`, and write \`zk = ${location}  user = NAME\``;
     const redact = datum.kind === "secret" ? [] : [datum.span];
     return report(diagnose(wrongType, datum.span, { key: "zk", expected, found: "credentials", hint }, { redact }));
   }
@@ -69,9 +72,9 @@ function readLocation(entry: Entry, { name, product }: Header, context: ClientCo
     const [example = "main"] = ensembles.keys();
     const expected = `an ensemble's path such as ${example}${product?.path ?? `/${name}`}`;
     const text = plainText(datum) ?? "";
-    if (!text.includes(":")) return rejectValue(datum, { name: "zk" }, expected, report);
-    // A connection string may contain a password.
-    const [found, redact] = text.includes("@") ? ["a connection string", [datum.span]] : [showDatum(datum), []];
+    const mayHavePassword = text.includes("@") || strayPasswordIn(text) !== undefined;
+    if (!text.includes(":") && !mayHavePassword) return rejectValue(datum, { name: "zk" }, expected, report);
+    const [found, redact] = mayHavePassword ? ["a connection string", [datum.span]] : [showDatum(datum), []];
     const hint = 'for servers that are managed elsewhere, declare `ensemble NAME { servers = ["host:2181", …] }`';
     return report(diagnose(wrongType, datum.span, { key: "zk", expected, found, hint }, { redact }));
   }

@@ -1,5 +1,5 @@
 // Reads ZooKeeper URLs: ensembles by name, `zk://` URLs, and the parts that some daemons take separately.
-import { zkMalformed } from "../../catalog/codes.ts";
+import { withheld, zkMalformed } from "../../catalog/codes.ts";
 import { partSpan, type Datum } from "../../catalog/datum.ts";
 import type { Option } from "../../catalog/option.ts";
 import { readValue } from "../../catalog/types.ts";
@@ -97,9 +97,9 @@ export function readReference(
   option: Option = languageOption("zk"),
 ): ZkString | undefined {
   const zk = resolveEnsemble(datum, reference, fallbackPath, option, context);
-  if (!reference.hasCredentials) return zk;
+  if (zk === undefined || !reference.hasCredentials) return zk;
   const credentials = readCredentials(datum, reference.location, option, context.report);
-  if (zk === undefined || credentials === undefined) return undefined;
+  if (credentials === undefined) return undefined;
   return zk.value.kind === "zk" ? { ...zk, value: { ...zk.value, credentials } } : zk;
 }
 
@@ -119,6 +119,12 @@ function resolveEnsemble(
     const advice =
       near === undefined ? "use the name of a declared ensemble, or a URL that starts with `zk://`" : undefined;
     const data = { what: "ensemble", names: [name], nearest: near, advice };
+    if (near === undefined && hasCredentials && datum.kind !== "secret") {
+      const hint =
+        "write a declared ensemble after the last `@`; the name is hidden, because it could be part of the password";
+      const hidden = { ...data, names: [withheld], advice: hint };
+      return report(diagnose(unknownName, datum.span, hidden, { redact: [datum.span] }));
+    }
     return report(diagnose(unknownName, nameSpan ?? datum.span, data, nameSpan ? {} : { fix: undefined }));
   }
   if (nameSpan !== undefined) note({ kind: "ensemble", span: nameSpan, target: ensemble.nameSpan });
