@@ -16,11 +16,16 @@ releases: [2.0.1, 2.1.0, 2.3.2, 2.3.3, 2.3.4, 2.4.0, 2.5.0, 2.5.1, 3.0.0, 3.0.1,
 environmentPrefix: CHRONOS_
 variables:
   - { from: libprocess, prefix: LIBPROCESS_, program: mesos }
+# Chronos passes `master` to libmesos, which reads the file. apache/mesos: src/master/detector/detector.cpp
+fileUrls: { master: 2.0.1 }
 assumedRelease: 3.0.2
 numbers: { storedAs: int32 }
 defaultPackaging: { "*": mesosphere }
 derived:
-  master: masters-zk
+  master:
+    from: masters-zk
+    # apache/mesos: src/zookeeper/group.cpp (GroupProcess::create, and the `acl` in its constructor)
+    needsCredentials: without them, libmesos creates the masters' path with an open ACL if it is missing
   zk_hosts: own-zk-hosts
   zk_path: own-zk-path
   hostname: node-address

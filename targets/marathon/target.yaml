@@ -187,7 +187,10 @@ assumedRelease: 1.11.24
 numbers: { storedAs: int32 }
 defaultPackaging: { "*": mesosphere }
 derived:
-  master: masters-zk
+  master:
+    from: masters-zk
+    # apache/mesos: src/zookeeper/group.cpp (GroupProcess::create, and the `acl` in its constructor)
+    needsCredentials: without them, libmesos creates the masters' path with an open ACL if it is missing
   zk: own-zk
   hostname: node-address
   mesos_user: { value: root, since: 1.5.0 }

@@ -145,7 +145,11 @@ numbers: { storedAs: int64 }
 defaultPackaging: { "*": mesosphere }
 
 derived:
-  master: { from: masters-zk, unless: [master_detector] }
+  master:
+    from: masters-zk
+    unless: [master_detector]
+    # apache/mesos: src/zookeeper/group.cpp (GroupProcess::create, and the `acl` in its constructor)
+    needsCredentials: without them, an agent that starts before the masters creates their path with an open ACL
   ip:
     from: node-ip
     unless: [ip_discovery_command]

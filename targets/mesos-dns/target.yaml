@@ -37,6 +37,7 @@ traits:
     - { since: 0.2.0 }
   validates-dns-zones:
     - { since: 0.8.0 }
+# It never authenticates to ZooKeeper, so it gets no credentials. mesos/mesos-go: api/v0/detector/zoo/detect.go (parseZk)
 derived: { zk: masters-zk }
 
 leaks:
@@ -88,6 +89,7 @@ contracts:
       - needs:
           - { option: mesosAuthentication }
         example: 'mesosAuthentication = basic  mesosCredentials = { principal: …, secret: secret("env:MESOS_SECRET") }'
+    authentication to ZooKeeper: []
     client certificates:
       - needs:
           - { option: certFile }

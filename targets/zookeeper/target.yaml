@@ -460,6 +460,13 @@ contracts:
       ability: SASL for ZooKeeper
       if: [*sasl-required]
       otherwise: ZooKeeper closes their sessions, and they never find the masters
+    - of: framework
+      ability: authentication to ZooKeeper
+      ifListed: true
+      if: [{ option: enforce.auth.enabled, is: "true" }]
+      # The scheme `ip` admits everyone.
+      severity: warning
+      otherwise: ZooKeeper can close its session, so that it never finds the masters
   uniform:
     - group.N
     - initLimit

@@ -90,8 +90,14 @@ export interface PreventedDefect extends SyncDefect {
  */
 export type Derivation =
   | DerivedValue
-  | (DerivationConditions & { readonly from: DerivedValue })
+  | (DerivationConditions & ComputedValue)
   | (DerivationConditions & { readonly value: string | number | boolean });
+
+export interface ComputedValue {
+  readonly from: DerivedValue;
+  /** Why the daemon needs the credentials in `masters-zk`. Without a reason, the URL has none. Completes "because …". */
+  readonly needsCredentials?: SingleLine;
+}
 
 /** The cgroups versions that a daemon version, or one of its options, does not support. */
 export interface CgroupsLimit extends Conditional {

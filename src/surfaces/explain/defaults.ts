@@ -35,6 +35,7 @@ export function describeDefault(target: DaemonTarget, name: string, version: Ver
     if (derivation.isAssumed === true) return `none${where}, because neither value is safe (\`sync-undecided\`)`;
     return `${value}${where}, to prevent lost writes from ${formatList(defects.map((defect) => defect.name))}`;
   }
+  if ("needsCredentials" in derivation) return `${value} with its credentials, because ${derivation.needsCredentials}`;
   const named = value.replaceAll("{instance}", "-NAME").replace(/^-NAME/, "NAME");
   if (derivation.for === "further-instances") return `${named}${since}, only for an instance NAME`;
   const unnamed = value.replaceAll("{instance}", "");

@@ -757,7 +757,9 @@ options:
     unsafeDefault:
       when: [{ option: MESOS_SSL, is: "true" }, { option: MESOS_PASSWORD }]
       why: it would send its password to any host that poses as a master, without verifying the certificate
-      help: set `SKIP_SSL = false` if its host trusts the masters' CA, or `SKIP_SSL = true` to accept every certificate
+      help: >-
+        set `SKIP_SSL = false` if its host trusts the masters' CA, or else `SKIP_SSL = true`; only the subscription is ever
+        verified, and other calls send the password too, so also use a trusted network
       keep: "true"
       sources:
         - "m3scluster/m3s@v0.6.0: scheduler/scheduler.go (Subscribe)"

@@ -307,10 +307,16 @@ options:
     unsafeDefault:
       when: [{ option: MESOS_SSL, is: "true" }, { option: MESOS_PASSWORD }]
       why: it would send its password to any host that poses as a master, without verifying the certificate
-      help: set `SKIP_SSL = false` if its host trusts the masters' CA, or `SKIP_SSL = true` to accept every certificate
+      help: >-
+        set `SKIP_SSL = false` if its host trusts the masters' CA, or else `SKIP_SSL = true`; only the subscription is ever
+        verified, and other calls send the password too, so also use a trusted network
       keep: "true"
       sources:
         - "AVENTER-UG/mesos-compose: scheduler/scheduler.go (Subscribe)"
+    notes:
+      - text: mesos-compose verifies the masters' certificate only when it subscribes. Its other calls to them skip the verification.
+        sources:
+          - "m3scluster/compose: mesos/mesos.go (Call, GetAgentInfo, GetTaskInfo)"
 
   - name: SSL_CRT_BASE64
     summary: Certificate of the API, in base64

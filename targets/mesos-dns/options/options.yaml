@@ -6,6 +6,10 @@ options:
     ineffective:
       - until: 0.1.0
         why: this version reads only `masters`
+    notes:
+      - text: Mesos-DNS ignores credentials in the URL, so the masters' path must be readable without them.
+        sources:
+          - "mesos/mesos-go: api/v0/detector/zoo/detect.go (parseZk)"
 
   - name: masters
     summary: Masters as host:port, used when ZooKeeper is unavailable

@@ -106,7 +106,10 @@ class CallbackModule(CallbackBase):
 
   it.skipIf(!isPresent).each([
     ["the environment", "export ANSIBLE_SSH_RETRIES=1"],
-    ["ansible.cfg", String.raw`printf '[ssh_connection]\nretries = 1\n' >ansible.cfg; export ANSIBLE_CONFIG=$PWD/ansible.cfg`],
+    [
+      "ansible.cfg",
+      String.raw`printf '[ssh_connection]\nretries = 1\n' >ansible.cfg; export ANSIBLE_CONFIG=$PWD/ansible.cfg`,
+    ],
     ["a host variable", "mkdir out/host_vars; echo 'ansible_ssh_retries: 1' >out/host_vars/z1.yml"],
   ])("repeats only a repeatable command, with retries in %s", async (_, setRetries) => {
     const command = `${setRetries}; cp send.py out/action_plugins; cp send.yml out; ansible-playbook -i out/inventory.yml out/send.yml`;

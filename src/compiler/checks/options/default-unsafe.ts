@@ -14,7 +14,7 @@ export default declareRoleCheck({
   // Existing files have the daemon's own defaults, which `import` writes down.
   existingFiles: false,
   title: "option without a safe default",
-  why: `For a few options, no value is right for every cluster, and the daemon doesn't report a wrong one. With a different \`zk_path\` from the one that it has used, Chronos starts without its jobs. Without \`resolvers\`, Mesos-DNS sends the names that your hosts look up to a public DNS server. With \`quiet = true\` and no \`log_dir\`, Mesos discards its log. Without \`K3S_TOKEN\` and \`DS_MYSQL_PASSWORD\`, M3s uses published passwords. Without \`SKIP_SSL\`, M3s and mesos-compose send their password over TLS without verifying the masters' certificate. So the cluster file has to set these options.
+  why: `For a few options, no value is right for every cluster, and the daemon doesn't report a wrong one. With a different \`zk_path\` from the one that it has used, Chronos starts without its jobs. Without \`resolvers\`, Mesos-DNS sends the names that your hosts look up to a public DNS server. With \`quiet = true\` and no \`log_dir\`, Mesos discards its log. Without \`K3S_TOKEN\` and \`DS_MYSQL_PASSWORD\`, M3s uses published passwords. Without \`SKIP_SSL\`, M3s and mesos-compose send their password over TLS without verifying the masters' certificate; \`SKIP_SSL = false\` protects only their subscription, and not their other calls. So the cluster file has to set these options.
 
 If mesosc has deployed the cluster without the option, the quick fix writes the value that is in use. For any other running cluster, \`mesosc import\` writes it. The commands that you may need in an outage, such as \`status\`, \`restart\` and \`restore\`, work in spite of this error.`,
   bad: `

@@ -16,6 +16,7 @@ import type { Span } from "../../text/source.ts";
 import { PlainPassword, Secret, type Text } from "../../../support/secret.ts";
 import { settingSpan, writtenKey } from "../../model/spans.ts";
 import { distinctSettings, passedSettings } from "../../model/transport.ts";
+import { secretVariablesOf } from "../../model/unit-directives.ts";
 import { exampleCredentials } from "../mesos/authentication-help.ts";
 
 export default declareRoleCheck({
@@ -24,7 +25,7 @@ export default declareRoleCheck({
   // The problem is in how mesosc installs the daemon or writes its files.
   existingFiles: false,
   title: "exposed secret",
-  why: `mesosc writes secrets to files that only the service's user can read. Some daemons then receive them as command-line arguments, because of the package's wrapper script or because they support no other method. A command line is visible in the process list to every user on the host, and to every Mesos task that runs there. This affects the options of every JVM, all options of Chronos, and most start scripts of Marathon up to 1.5.9. Mesos can read secrets from a file, and mesosc uses this for the ZooKeeper URL since Mesos 0.20.0, and for all other secrets since 0.22.0.
+  why: `mesosc writes secrets to files that only the service's user can read. Some daemons then receive them as command-line arguments, because of the package's wrapper script or because they support no other method. A command line is visible in the process list to every user on the host, and to every Mesos task that runs there. This affects the commands of a unit, the options of every JVM, all options of Chronos except \`master\`, and most start scripts of Marathon up to 1.5.9. Mesos can read secrets from a file, and mesosc uses this for the ZooKeeper URL since Mesos 0.20.0, and for all other secrets since 0.22.0.
 
 Masters and agents show their options at /flags, including values that were read from a file, such as the registry passwords in \`docker_config\`. Since Mesos 1.0, \`authenticate_http_readonly\` requires authentication for this endpoint.
 
@@ -52,6 +53,7 @@ framework chronos on m[1..2] {
       };
     }
     for (const member of membersWithJvmOptions(role)) yield* jvmSecrets(member);
+    for (const member of role.members) yield* unitSecrets(member);
     yield* shownSecrets(role);
     for (const leak of role.target.leaks) yield* leakedSecrets(role, leak, cluster);
   },
@@ -73,6 +75,20 @@ function* jvmSecrets(member: Member): Generator<Finding> {
   const ofScript = jvmVariables(member).filter((name) => !javaVariables.includes(name));
   for (const { name, text, keySpan } of member.environment) {
     if (text instanceof Secret && ofScript.includes(name)) yield finding(name, keySpan, text);
+  }
+}
+
+/** systemd replaces the variable of a secret in a command such as `ExecStartPre` before it starts the program. */
+function* unitSecrets(member: Member): Generator<Finding> {
+  for (const { text, keySpan } of secretVariablesOf(member)) {
+    yield {
+      span: keySpan,
+      severity: severityFor(text),
+      message:
+        "a command of the unit gets a secret as an argument, which every user on the node can read while it runs",
+      label: "visible in the process list",
+      help: "put the secret in `environment`, and have the program read that variable",
+    };
   }
 }
 

@@ -33,6 +33,7 @@ interface Derivation {
   readonly with?: string | undefined;
   /** If one of these options is set, the value isn't derived. */
   readonly unless: readonly string[];
+  readonly needsCredentials?: boolean;
 }
 
 /** The options that the cluster file sets. */
@@ -70,7 +71,8 @@ function findDerivations(target: DaemonTarget, version: Version, instance: "firs
     const appliesToFirst = derivation.for === undefined || other !== undefined;
     if (!inVersionRange(derivation, version) || !(separatesInstance || appliesToFirst)) continue;
     const from = "from" in derivation ? derivation.from : { value: derivation.value };
-    derivations.push({ option, from, with: separatesInstance ? undefined : other, unless });
+    const needsCredentials = "needsCredentials" in derivation;
+    derivations.push({ option, from, with: separatesInstance ? undefined : other, unless, needsCredentials });
   }
   return derivations;
 }
@@ -87,7 +89,7 @@ export function deriveOptions(
     .filter(({ option, unless }) => !assigned.has(option.name) && !unless.some((name) => assigned.has(name)))
     .filter(({ with: other }) => other === undefined || assigned.has(other))
     .filter(({ option }) => isNeededIn(roleVersions, context.target, option.name))
-    .map(({ option, from, with: other }): SettingSource => {
+    .map(({ option, from, with: other, needsCredentials = false }): SettingSource => {
       if (from === "tls-variables") return passTlsVariables(option, effective, version, context);
       const isPerNode = isNodeValue(from);
       return {
@@ -101,10 +103,15 @@ export function deriveOptions(
           if (typeof derived !== "object") return derived;
           const origin =
             derived.origin.kind === "default" ? (companionOrigin(other, assigned) ?? derived.origin) : derived.origin;
-          return makeSetting(option, derived.value, origin, tick);
+          const value = from === "masters-zk" && !needsCredentials ? withoutCredentials(derived.value) : derived.value;
+          return makeSetting(option, value, origin, tick);
         },
       };
     });
+}
+
+function withoutCredentials(url: Value): Value {
+  return url.kind === "zk" ? { kind: "zk", servers: url.servers, path: url.path } : url;
 }
 
 /** The origin of a value that mesosc sets only because another option is set. */

@@ -188,3 +188,20 @@ test("import writes the reference, and extracts only the password", async () => 
   expect(files?.map(({ path }) => path)).toEqual(["secrets/zk-password"]);
   expect(comparison).toBeDefined();
 });
+
+describe("Mesos-DNS, which never authenticates to ZooKeeper", () => {
+  const roles = 'masters on m* { zk = "u:${pw}@main/mesos" }\nframework mesos-dns on a1 { resolvers = [10.0.0.53] }';
+
+  test.each([withPassword("hunter2"), unset])("gets the masters' URL without credentials", (given) => {
+    const zk = analysisOf(cluster(roles), given).cluster?.frameworks[0]?.members[0]?.settings.get("zk");
+    expect([zk?.text, zk?.secret]).toEqual([`zk://${servers}/mesos`, undefined]);
+  });
+
+  test("is reported if the ensemble requires authentication", () => {
+    const enforcing = "main on m* { version = 3.8.0  enforce.auth.enabled = true  enforce.auth.schemes = [digest] }";
+    const found = diagnosticsOf(cluster(roles).replace("main on m*", enforcing), unset);
+    expect(found.filter(({ code }) => code.code === "requirement-unmet").map((each) => inWords(each).message)).toEqual([
+      expect.stringMatching(/requires authentication to ZooKeeper, which Mesos-DNS/),
+    ]);
+  });
+});

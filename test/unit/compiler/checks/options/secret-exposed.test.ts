@@ -61,7 +61,10 @@ test.each([
   [`framework chronos on m[1..2] { ${password} }`, "writes `http_credentials` to the system log"],
   ['framework chronos on m[1..2] { environment { TOKEN = secret("env:WEB") } }', "writes `TOKEN` to the system log"],
   [`framework mesos-dns on m1 { ${dns} }`, "serves `mesosCredentials` at /v1/config"],
-  ['masters on m[1..3] { zk = secret("env:ZK") }\nframework mesos-dns on m1', "serves `zk` at /v1/config"],
+  [
+    'masters on m[1..3] { zk = secret("env:ZK") }\nframework mesos-dns on m1 { zk = secret("env:ZK") }',
+    "serves `zk` at /v1/config",
+  ],
   [`agents on a1 { ${registry} }`, "writes `docker_config` to its log"],
 ])("a daemon discloses a secret: %s", (program, text) => {
   expect(leaks(program)).toEqual([expect.stringContaining(text)]);
@@ -85,4 +88,24 @@ test.each([
 ])("the JVM's command line with `%s`", (settings, count) => {
   const marathon = `let web = secret("env:WEB")\nframework marathon on m[1..2] { ${settings} }`;
   expect(exposed("mesos = 1.11.0  marathon = 1.9.109", "", marathon)).toHaveLength(count);
+});
+
+test("Chronos gets the masters' password in a file, but its own on the command line", () => {
+  const chronos = (more: string): string[] =>
+    exposed("", '{ zk = secret("env:ZK") }', `framework chronos on m[1..2] { packaging = tarball  ${more} }`);
+  expect(chronos("")).toEqual([]);
+  expect(chronos('zk_auth = secret("env:WEB")')).toEqual([expect.stringContaining("`zk_auth`")]);
+});
+
+test.each([
+  ['"/bin/login ${web}"', 1],
+  ['["/bin/login ${web}", "/bin/logout ${web}"]', 1],
+  ['"/bin/login --password hunter2"', 1],
+  ['"/bin/login"', 0],
+])("a unit with ExecStartPre = %s", (command, count) => {
+  const program = `cluster c { os = debian12 }
+let web = secret("env:WEB")
+masters on m[1..3] { service { ExecStartPre = ${command} } }`;
+  for (const given of [{ environment }, { withoutSecrets: true }])
+    expect(messages("secret-exposed", program, given)).toHaveLength(count);
 });
