@@ -23,7 +23,7 @@ export default declareCheck({
 cluster c { os = centos7 }
 let ZK = secret("env:ZK")
 masters on m[1..3] { zk = $ZK }
-framework chronos on m[1..2] { zk_path = "/chronos" }  # mesosc: allow secret-exposed nobody else has an account
+framework chronos on m[1..2] { zk_path = "/chronos" }
 ^^^^^^^^^^^^^^^^^ /etc/mesos/zk contains credentials`,
   good: ["zk_path", "packaging = tarball  zk_path"],
   context: { environment: { ZK: "zk://u:p@10.0.0.1:2181,10.0.0.2:2181,10.0.0.3:2181/mesos" } },
