@@ -1,4 +1,4 @@
-// A daemon doesn't start without its firewall, on a host with the real systemd or sysvinit, and the real nft.
+// A flushed firewall comes back, and a daemon doesn't start without it, on a host with the real systemd or sysvinit, and the real nft.
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, it } from "vitest";
@@ -20,6 +20,18 @@ const packages = lacks(...bootedHosts, "java", "zookeeper", "openssh", "python3"
 const refusal = "mesosc: not starting zookeeper: its firewall rules can't be loaded:";
 const startAnyway = "start --yes --set ignore_preflight=software-missing";
 const [hideNft, restoreNft] = ["mv /usr/sbin/nft /root/", "mv /root/nft /usr/sbin/"];
+
+/** Opens a session from a declared and an undeclared address, and prints which of them still gets answers once one doesn't. */
+const sessions = `import select, socket, struct, time
+def ask(connection, request):
+    connection.sendall(struct.pack(">i", len(request)) + request)
+    return bool(select.select([connection], [], [], 8)[0] and connection.recv(99))
+held = [socket.create_connection(("10.75.0.1", 2181), 5, (source, 0)) for source in ("10.75.0.254", "10.75.0.253")]
+assert all(ask(each, struct.pack(">iqiqi16s", 0, 0, 40000, 0, 16, b"")) for each in held)
+deadline = time.time() + 60
+while all(answers := [ask(each, struct.pack(">ii", -2, 11)) for each in held]) and time.time() < deadline: time.sleep(0.1)
+print(*("kept" if each else "cut" for each in answers))
+`;
 
 describe.skipIf(packages === undefined).each(["systemd", "sysv"])("a firewall with init = %s", (init) => {
   const folder = prepareE2eSuite();
@@ -76,6 +88,45 @@ client operators at 10.75.0.254 { uses = [main] }
     await mesosc("apply --yes");
     if (isSystemd) await shell("systemctl restart prod-firewall nftables; systemctl stop prod-firewall nftables");
     expect(await daemon()).toBe(before);
+  });
+
+  it("comes back after a flush, also after a reboot, unless the operator has opened the ports", async () => {
+    const tables = (): Promise<string> => shell("nft list tables");
+    const comesBack = async (): Promise<void> => {
+      await expect.poll(() => mesosc("status --ssh").catch(() => "")).not.toBe("");
+      // The first flush is undone right before the watcher's pause, so the second leaves time to connect.
+      await shell("nft -f /etc/nftables.conf");
+      await expect.poll(tables, { timeout: 60_000, interval: 1000 }).toContain("mesosc-prod");
+      await shell("nft -f /etc/nftables.conf");
+      expect(await runInBash("python3 sessions.py", { folder, enter: lab.enter })).toBe("kept cut\n");
+    };
+    writeFileSync(join(folder, "sessions.py"), sessions);
+    const device = "$(ip -o address show to 10.75.0.254 | cut -d ' ' -f 2)";
+    await runInBash(`ip address add 10.75.0.253/24 dev ${device}`, { folder, enter: lab.enter });
+    await mesosc("apply --yes");
+    await comesBack();
+    await shell("sync");
+    await node.cut();
+    await node.boot();
+    await serveSsh(folder, [node]);
+    expect(await tables()).toContain("mesosc-prod");
+    await comesBack();
+
+    await shell("rm /etc/mesosc/*.firewall-guard.sh; nft delete table inet mesosc-prod; sleep 25");
+    if (isSystemd) await shell("systemctl restart nftables");
+    expect(await tables()).not.toContain("mesosc-prod");
+    await mesosc("apply --yes");
+    expect(await tables()).toContain("mesosc-prod");
+  });
+
+  it.each([
+    ["nft is missing", hideNft, restoreNft],
+    ["syntax error", "echo invalid >>/etc/mesosc/prod-firewall.nft", "sed -i '$d' /etc/mesosc/prod-firewall.nft"],
+  ])("is at risk before its next start: %s", async (cause, damage, repair) => {
+    await shell(damage);
+    const output = await mesosc("status --ssh", false);
+    await shell(repair);
+    expect(output).toMatch(new RegExp(`service-at-risk.*its firewall rules can't be loaded: .*${cause}`));
   });
 
   it("keeps a rollout from stopping a daemon that couldn't start again", async () => {

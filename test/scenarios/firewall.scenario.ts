@@ -1,11 +1,14 @@
 // The firewall on booted hosts, with the real nftables. The controller runs the workload and `status`.
 import { assert } from "vitest";
+import { programOf } from "../../bench/release.mjs";
 import { quickJava } from "../helpers/java.ts";
 import type { Node } from "../e2e/boot/node.ts";
 import { assertFailed, assertFinishes, assertSucceeded, assertUntouched, untilServing } from "./harness/assertions.ts";
 import { addresses, clusterFile, controllerAddress, network, nodeRange } from "./harness/cluster-files.ts";
-import { playbook } from "./harness/driver.ts";
-import { pids, shell } from "./harness/hosts.ts";
+import { prepareForOldRelease } from "./harness/checkout.ts";
+import { applyWithoutDowntime, playbook } from "./harness/driver.ts";
+import type { Environment } from "./harness/environment.ts";
+import { pids, shell, waitFor } from "./harness/hosts.ts";
 import { assertRestored, restore, takeOffsiteBackup, withBackups } from "./harness/restores.ts";
 import { scenario, type Scenario } from "./harness/scenario.ts";
 import { startWorkload } from "./harness/workload.ts";
@@ -65,11 +68,11 @@ scenario("a firewall is enabled, changed, repaired and removed", { hosts: 4, bas
     await shell(z1, `systemctl ${command} nftables && /etc/mesosc/c-firewall.sh verify`);
 
   await shell(z1, "echo invalid >>/etc/mesosc/c-firewall.nft");
-  await shell(z2, "nft flush ruleset");
-  await shell(z3, "nft add rule inet mesosc-c allowed accept");
+  await shell(z2, "systemctl stop c-firewall; nft flush ruleset");
+  await shell(z3, "systemctl stop c-firewall; nft add rule inet mesosc-c allowed accept");
   const drift = await outputOf(run, `mesosc status --ssh ${sshConfig}`, 1);
   assert.match(unwrapped(drift), /^z1 +c-firewall .*differs/m);
-  assert.match(unwrapped(drift), /^z\[2\.\.3\] +c-firewall .*isn't loaded, or was modified/m);
+  assert.match(unwrapped(drift), /^z\[2\.\.3\] +c-firewall .*missing or modified/m);
   await assertFinishes(run, three);
   await assertUntouched(servers, before);
 
@@ -80,8 +83,8 @@ scenario("a firewall is enabled, changed, repaired and removed", { hosts: 4, bas
     await untilServing(run, servers);
     const time = async (unit: string, event: string): Promise<number> =>
       Number(await shell(host, `systemctl show --value -p ExecMain${event}TimestampMonotonic ${unit}`));
-    assert.isAbove(await time("c-firewall", "Exit"), 0);
-    assert.isBelow(await time("c-firewall", "Exit"), await time("zookeeper", "Start"));
+    assert.isAbove(await time("c-firewall", "Start"), 0);
+    assert.isAtMost(await time("c-firewall", "Start"), await time("zookeeper", "Start"));
   }
   for (const host of servers) assert.equal(await openPorts(client, host), "22");
   await assertInSync(run);
@@ -91,6 +94,44 @@ scenario("a firewall is enabled, changed, repaired and removed", { hosts: 4, bas
   assert.equal(await shell(z3, "nft list ruleset"), foreign);
   assert.equal(await openPorts(client, z1), "22 2181 3888");
 });
+
+const withClient = withFirewall(unrestricted, `${controllerAddress}, ${addresses.z4}`);
+
+async function deployWithOldRelease({ checkout }: Environment): Promise<void> {
+  checkout.write("prod.mesos", withClient);
+  prepareForOldRelease(checkout);
+  assertSucceeded(
+    await checkout.run(applyWithoutDowntime.rollOut("").replace("mesosc", `node '${programOf("0.12.0")}'`)),
+  );
+}
+
+scenario(
+  "an upgrade from 0.12.0 keeps a client's session, which ends once that client isn't declared",
+  { hosts: 4, baseline: false, prepare: deployWithOldRelease, needs: ["git"] },
+  async (run) => {
+    const { servers, hosts } = run;
+    const cli = `/opt/zookeeper/bin/zkCli.sh -server ${servers.map(({ address }) => address).join()}`;
+    const hasSession = async (): Promise<boolean> =>
+      (await shell(hosts.z1, `${cli} stat /session 2>&1 || true`)).includes("ephemeralOwner");
+    const starts = (): Promise<string[]> =>
+      Promise.all(servers.map((host) => shell(host, "journalctl -u zookeeper -o cat | grep -c '^Starting zookeeper'")));
+    await shell(hosts.z4, `systemd-run sh -c '{ echo create -e /session; sleep 3600; } | ${cli}'`);
+    await waitFor("the session", hasSession);
+    const before = await starts();
+
+    await assertFinishes(run, withClient);
+    assert.deepEqual(
+      (await starts()).map(Number),
+      before.map((count) => Number(count) + 1),
+    );
+    await assertInSync(run);
+    assert.isTrue(await hasSession());
+
+    assertFailed(await run.checkout.rollOut(three));
+    await assertFinishes(run, three, `--set ignore_preflight=connected:${addresses.z4}`);
+    await waitFor("the end of the session", async () => !(await hasSession()));
+  },
+);
 
 scenario("an ensemble behind a firewall grows and shrinks", { hosts: 5, baseline: three }, async (run) => {
   const { z1, z4, z5 } = run.hosts;
@@ -136,8 +177,6 @@ scenario(
 
 scenario("a firewall that cuts the servers off is refused, or undone", { baseline: unrestricted }, async (run) => {
   for (const host of run.servers) {
-    // Without connection tracking from their start, the existing connections would survive the firewall.
-    await shell(host, "nft 'table inet other { chain input { type filter hook input priority 0; ct state new; }; }'");
     const device = `dev $(ip -o address show to ${host.address} | cut -d ' ' -f 2)`;
     await shell(
       host,

@@ -12,16 +12,18 @@ import type { Quoter } from "./quoter.ts";
 export function tableView(ports: readonly OwnPort[], quoter: Quoter): View {
   const sets = namedSets(ports);
   const dynamic = ports.filter((port) => port.ports === undefined);
-  const single = ports.filter(({ ports: range }) => range !== undefined && range.first === range.last);
-  // The host's outgoing connections can use the free ports of a range, so the table has an exception before the ranges.
-  const ranges = ports.filter(({ ports: range }) => range !== undefined && range.first < range.last);
+  const fixed = ports.filter((port) => port.ports !== undefined);
+  const single = fixed.filter((port) => !isRange(port));
+  const ranges = fixed.filter(isRange);
   const agentPorts = single.filter(({ role, serves }) => role.kind === "agents" && serves === "api");
   return {
     sets: [...sets.values()].flat().map((set) => setView(set, quoter)),
     fixed: [...single, ...ranges].map((port) => ({
       ...ruleView(port, sets, quoter),
-      isBeforeRanges: port === ranges[0] && dynamic.length > 0,
+      isFirstRange: port === ranges[0],
     })),
+    ranges: ranges.length > 0,
+    sharesPorts: ranges.length + dynamic.length > 0,
     dynamic: dynamic.length > 0 && dynamic.map((port) => ruleView(port, sets, quoter)),
     dynamicTitle: quoter.quote({
       text: comment(dynamic.map(titleOf).join("; ")),
@@ -29,6 +31,11 @@ export function tableView(ports: readonly OwnPort[], quoter: Quoter): View {
     }),
     agentPorts: agentPorts.length > 0 && agentPorts.map((port) => matchOf(port, quoter)),
   };
+}
+
+/** A daemon occupies a single port, but the host's outgoing connections can use the free ports of a range. Tasks have only ranges. */
+function isRange({ ports, serves }: OwnPort): boolean {
+  return serves === "tasks" || ports?.first !== ports?.last;
 }
 
 function ruleView(port: OwnPort, sets: NamedSets, quoter: Quoter): Readonly<Record<string, View>> {

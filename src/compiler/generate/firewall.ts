@@ -1,4 +1,4 @@
-// The nftables table of a node, and the files that load it at boot and before each start of a service. Their sources are in
+// The nftables table of a node, and the files that load it at boot, before each start of a service and after a flush. Their sources are in
 // targets/runtime/host/firewall.
 import { firstOfEach } from "../../support/group-by.ts";
 import type { Member } from "../model/cluster.ts";
@@ -22,7 +22,10 @@ import type { Reload } from "./tree.ts";
 
 /** All of them contain the cluster's name, so that two clusters can share a host. */
 type Names = Readonly<
-  Record<"name" | "table" | "rulesPath" | "temporaryPath" | "scriptPath" | "digestPath" | "lockPath", string>
+  Record<
+    "name" | "table" | "rulesPath" | "temporaryPath" | "scriptPath" | "digestPath" | "lockPath" | "watchPath",
+    string
+  >
 >;
 
 /** `values` are those that the template needs in addition to the names. */
@@ -51,6 +54,7 @@ function namesFor(cluster: string): Names {
     scriptPath: firewallScriptPath(cluster),
     digestPath: `/run/mesosc-${name}.sha256`,
     lockPath: `/run/mesosc-${name}.lock`,
+    watchPath: `/run/mesosc-${name}.watch`,
   };
 }
 
@@ -82,7 +86,7 @@ export function firewallBundles(installed: readonly Installation[]): BundleDraft
     write(quoter) {
       quoter.addOrigin({ kind: "written", span: setting.span });
       const rules = template === table ? tableView(ports, quoter) : false;
-      return render(template, { ...names, services, enable, rules, ...values });
+      return render(template, { ...names, guardPaths: firewallGuardPath("*"), services, enable, rules, ...values });
     },
   });
   const boot = firstOfEach(
@@ -151,18 +155,17 @@ function enableCommand(member: Member): string | undefined {
 }
 
 function commandsFor(names: Names): Reload {
-  const { name, table, scriptPath, temporaryPath, digestPath, lockPath } = names;
+  const { name, table, scriptPath, temporaryPath, digestPath, lockPath, watchPath } = names;
   // The script may be gone, and the host may have had another init system or other services.
   const remove = [
     "PATH=$PATH:/usr/sbin:/sbin",
     // The guards come first, because they would load the table again. Those of another cluster name its own script.
     `rm -f $(grep -lsF ${scriptPath} ${firewallGuardPath("*")})`,
-    `rm -f ${temporaryPath} ${digestPath} ${lockPath} ${dropInPath("*", names)} /etc/rc?.d/S??${name}`,
+    `[ ! -d /run/systemd/system ] || systemctl stop ${name} 2>/dev/null || true`,
+    `rm -f ${temporaryPath} ${digestPath} ${lockPath} ${watchPath} ${dropInPath("*", names)} /etc/rc?.d/S??${name}`,
     // `firewall = none` must also work on a host whose nft is missing, or whose kernel lacks nftables.
     `! nft list tables >/dev/null 2>&1 || nft "add table inet ${table}; delete table inet ${table}"`,
-    "[ -d /run/systemd/system ] || exit 0",
-    `! systemctl is-active --quiet ${name} || systemctl stop ${name}`,
-    "systemctl daemon-reload",
+    "[ ! -d /run/systemd/system ] || systemctl daemon-reload",
   ];
   return {
     kind: "reload",

@@ -100,7 +100,7 @@ corrupts_data() { for log in /var/lib/zookeeper/version-2/log.*; do printf damag
 loses_quorum() { await_answer "not currently serving"; }
 fills_disk() { fill $records; }
 fills_backup_disk() { fill /backup; }
-firewall_is_flushed() { nft delete table inet mesosc-c; }
+firewall_is_flushed() { systemctl stop c-firewall && nft delete table inet mesosc-c; }
 shares_unit() { systemctl reload old; }
 
 drops_probes() {

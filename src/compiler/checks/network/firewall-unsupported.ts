@@ -73,7 +73,7 @@ function* unloadedAtBoot(cluster: Cluster, protectedNodes: readonly Node[], span
       severity: "information",
       message: `${init} doesn't load the firewall at boot on ${formatList(nodes)}`,
       label: "the ports may be open after a reboot",
-      help: `unless the hosts boot with systemd, run \`sh ${firewallScriptPath(cluster.name)} load\` at boot, before the services start`,
+      help: `unless the hosts boot with systemd, run \`sh ${firewallScriptPath(cluster.name)} start\` at boot, before the services start`,
     };
   }
 }

@@ -90,7 +90,9 @@ function inspect(
     return { record: undefined, problem: "isn't installed" };
   if (missing.length > 0) return { record: outOfSync, problem: `${subject(missing, "is", "are")} missing` };
   if (delivered?.state === "inactive") {
-    const problem = isFirewall(bundle) ? "its table isn't loaded, or was modified" : "is installed, but not active";
+    const problem = isFirewall(bundle)
+      ? "its table is missing or modified, or its service is stopped"
+      : "is installed, but not active";
     return { record: outOfSync, problem };
   }
   if (delivered?.state === "unknown") return { record: unknown, problem: "the check whether it is active timed out" };

@@ -26,6 +26,9 @@ export holder=me
 mkdir -p /var/lib/mesosc; echo me >/var/lib/mesosc/rollout
 run() { output=$1; shift; bash /given/$output/n/.services/bundle@*-firewall.sh "$@"; }
 guards() { ls /etc/mesosc /etc/systemd/system/*.service.d | grep -e firewall-guard -e firewall.conf; }
+# The watcher pauses until /checks exists, and then adds a line for each check.
+printf '#!/bin/sh\nuntil [ -e /checks ]; do /bin/sleep 0.2; done; echo >>/checks; exec /bin/sleep 0.1\n' >/usr/local/sbin/sleep
+printf '#!/bin/sh\necho "$@" >>/logged\n' >/usr/local/sbin/logger; chmod +x /usr/local/sbin/logger
 run mesos deliver 'a 1'
 `;
 
@@ -49,6 +52,21 @@ describe.skipIf(lacks("namespaces", "iproute2", "nft"))("the firewall guard", ()
 for guard in /etc/mesosc/*.firewall-guard.sh{,,,,,}; do { sh $guard || echo failed; } & done | cut -d , -f 1
 sh /etc/mesosc/a-firewall.sh verify && echo verified`,
       "mesosc: loaded the table mesosc-a verified",
+    ],
+    [
+      "has a flushed table restored in the background, until an operator deletes it",
+      `checked() { : >/checks; until [ $(wc -l </checks) -ge 2 ]; do /bin/sleep 0.05; done; nft list tables; }
+nft flush ruleset; checked; rm /etc/mesosc/*.firewall-guard.sh; nft delete table inet mesosc-a; checked; echo open
+run mesos deliver 'a 1'; nft flush ruleset; checked; cut -d , -f 1 /logged | uniq`,
+      "table inet mesosc-a open table inet mesosc-a -t a-firewall -p daemon.warning -- mesosc: loaded the table mesosc-a",
+    ],
+    [
+      "has one watcher, which verification requires, and which ends with the firewall",
+      `watchers() { grep -ls 'watch$' --null-data /proc/[0-9]*/cmdline | cut -d / -f 3; }
+run mesos deliver 'a 1'; pid=$(watchers | head -n 1); kill -- -$pid; until flock -n /run/*.watch true; do :; done
+sh /etc/mesosc/a-firewall.sh verify || echo unwatched; run mesos deliver 'a 1'; sh /etc/mesosc/a-firewall.sh verify && echo verified
+exec 5</run/mesosc-a-firewall.watch; run mesos remove_bundle bundle@a-firewall; : >/checks; flock 5; nft list tables; ls /run | grep firewall; echo ended`,
+      "unwatched verified ended",
     ],
     [
       "fails the pre-start script of an upstart job, until the firewall is removed",

@@ -31,6 +31,13 @@ ensemble main on n
 masters on m
 agents on n
 client app at 10.0.0.9 { uses = [masters, tasks] }`,
+  "e.mesos": `cluster e { os = debian12  firewall = nftables }
+node n at 10.0.0.1
+node m at 10.0.0.2
+ensemble main on m
+masters on m
+agents on n { resources { ports = [25..1000] } }
+client app at 10.0.0.9 { uses = [masters, tasks] }`,
 };
 
 /**
@@ -65,6 +72,45 @@ peer.communicate(b"\\n")
 print(*(each.recv(99).decode() for each in held))
 `;
 
+/**
+ * `cut.py PEER SOURCE PORT…` connects from the peer to each port, and loads the table. The server sends first, so connection tracking
+ * takes it for the client. The script prints whether the server still receives the peer's answer.
+ */
+const cut = `import os, select, socket, subprocess, sys
+pid, source, *ports = sys.argv[1:]
+servers = [socket.create_server(("::", int(port)), family=socket.AF_INET6, dualstack_ipv6=True) for port in ports]
+peer = subprocess.Popen(["nsenter", "--net=/proc/" + pid + "/ns/net", "python3", "-c", """import socket, sys
+source, *ports = sys.argv[1:]
+held = [socket.create_connection(("fd00::1" if ":" in source else "10.0.0.1", int(port)), 20, (source, 0)) for port in ports]
+for each in held: each.recv(9); each.send(b"answer")
+print(flush=True); input()
+""", source, *ports], stdin=subprocess.PIPE, stdout=subprocess.PIPE)
+held = [each.accept()[0] for each in servers]
+os.system("/etc/mesosc/a-firewall.sh load")
+for each in held: each.send(b"question")
+peer.stdout.readline()
+print(*("kept" if select.select([each], [], [], 0.5)[0] else "cut" for each in held))
+peer.communicate(b"\\n")
+`;
+
+/** `udp.py PEER SOURCE PORT ADDRESS…` sends from the peer's port 67 to each address, and prints how many packets arrive. */
+const udp = `import select, socket, subprocess, sys
+pid, source, port, *addresses = sys.argv[1:]
+task = socket.socket(socket.AF_INET6 if ":" in source else socket.AF_INET, socket.SOCK_DGRAM)
+task.bind(("", int(port)))
+subprocess.run(["nsenter", "--net=/proc/" + pid + "/ns/net", "python3", "-c", """import socket, sys
+source, port, *addresses = sys.argv[1:]
+own = socket.socket(socket.AF_INET6 if ":" in source else socket.AF_INET, socket.SOCK_DGRAM)
+own.setsockopt(socket.SOL_SOCKET, socket.SO_BROADCAST, 1)
+own.setsockopt(socket.SOL_SOCKET, socket.SO_BINDTODEVICE, b"there")
+own.bind((source, 67))
+for each in addresses: own.sendto(b"x", (each, int(port)))
+""", source, port, *addresses], check=True)
+count = 0
+while select.select([task], [], [], 0.5)[0]: count += len(task.recv(9))
+print(count)
+`;
+
 /** The temporary rules of a rollout that takes the port 40000 and the dynamic ports of 10.0.0.9 away. */
 const temporary = `import sys
 sys.path.insert(0, "${join(import.meta.dirname, "../../../../src/runtime/executor")}")
@@ -89,15 +135,20 @@ state() { eval "bash /node.sh gather $(grep -o 'bundle@.*' /given/a/n/.services/
 open() { echo "table inet mesosc-a { chain allowed { $1; }; }" | run a open_ports bundle@a-firewall 'a 1'; }
 tune() { echo "$2" >/proc/sys/net/ipv4/ip_local_$1; }
 bridge() { ip link add $1 type bridge; ip link set $1 up; ip address flush dev here; ip link set here master $1; }
+# The watcher would restore a table that a test has flushed.
+printf '#!/bin/sh\n[ $1 != 20 ] || exec /bin/sleep 3600\n' >/usr/local/sbin/sleep
 run a deliver 'a 1'
 `;
 
 describe.skipIf(lacks("namespaces", "iproute2", "nft", "python3"))("a firewall", () => {
-  const folder = temporaryFolder({ ...clusters, "connect.py": connect, "earlier.py": earlier }, afterAll);
+  const folder = temporaryFolder(
+    { ...clusters, "connect.py": connect, "earlier.py": earlier, "cut.py": cut, "udp.py": udp },
+    afterAll,
+  );
 
   beforeAll(async () => {
     writeFileSync(join(folder, "temporary.nft"), execFileSync("python3", ["-Bc", temporary]));
-    for (const name of ["a", "b", "c", "d"]) {
+    for (const name of ["a", "b", "c", "d", "e"]) {
       const outcome = await mesosc(["compile", `${name}.mesos`, "--format", "ansible", "--output", name], { folder });
       if (outcome.exitCode !== 0) throw new Error(JSON.stringify(outcome));
     }
@@ -149,6 +200,29 @@ eval "bash /node.sh gather $(grep -o 'bundle@.*' /given/a/n/.services/gather)" |
       "keeps the connections that the host opened before the first table",
       "tune port_range '1024 65535'; nft flush ruleset; python3 /given/earlier.py $COPROC_PID",
       "received received",
+    ],
+    [
+      "cuts the earlier connections of undeclared hosts to a daemon, a task and an executor",
+      `for source in 10.0.0.20 fd00::20 10.0.0.9; do nft flush ruleset; python3 /given/cut.py $COPROC_PID $source 2181 31005 45000 80; done
+state`,
+      "cut cut cut kept cut cut cut kept kept kept cut kept same",
+    ],
+    [
+      "cuts them within a wide range of dynamic ports",
+      "tune port_range '1024 65535'; nft flush ruleset; python3 /given/cut.py $COPROC_PID 10.0.0.20 2181 31005",
+      "cut cut",
+    ],
+    [
+      "admits only the broadcasts and multicasts of declared hosts",
+      `for host in 20 9; do python3 /given/udp.py $COPROC_PID 10.0.0.$host 31005 10.0.0.255 255.255.255.255 224.0.0.1
+python3 /given/udp.py $COPROC_PID fd00::$host 31005 ff02::1; done`,
+      "0 0 3 1",
+    ],
+    [
+      "admits DHCP among the ports of tasks",
+      `run a remove_bundle bundle@a-firewall; run e deliver 'e 1'
+for port in 68 69; do python3 /given/udp.py $COPROC_PID 10.0.0.20 $port 10.0.0.1 255.255.255.255; done`,
+      "2 0",
     ],
     [
       "admits only monitoring to the random port of JMX",

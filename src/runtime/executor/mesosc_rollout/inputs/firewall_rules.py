@@ -98,6 +98,8 @@ def temporary_file(name: str, rules: Mapping[str, Rule]) -> str:
         for ports, protocol in (each.split("/") for each in sorted(rule.ports - {DYNAMIC})):
             match = f"{protocol} dport {ports}"
             accepts += [f"{match} {sources} accept" for sources in _source_matches(rule)]
+            if "-" in ports:
+                drops.append(f"{match} ct direction reply accept")
             drops.append(f"{match} counter drop")
             if protocol == "tcp":
                 dynamic.append(f"{match} accept")
