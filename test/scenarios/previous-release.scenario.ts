@@ -14,8 +14,8 @@ import { createLog } from "./harness/report.ts";
 import { assertRestored, restore, takeBackup, type Backup, type Run } from "./harness/restores.ts";
 import { startWorkload } from "./harness/workload.ts";
 
-function withThird(id: number, more = ""): string {
-  const settings = `ids = { z1: 1, z2: 2, z${id}: ${id} }  backup { to = "/srv/backup"  every = 24h }  ${more}`;
+function withThird(id: number): string {
+  const settings = `ids = { z1: 1, z2: 2, z${id}: ${id} }  backup { to = "/srv/backup"  every = 24h }`;
   return clusterFile({ nodes: nodeRange(`1,2,${id}`), settings });
 }
 
@@ -52,12 +52,7 @@ describe.skipIf(lacks(...rollouts, "git"))("an ensemble from the previous releas
     killed.kill();
     expect((await killed).exit).toBe("killed");
     await shell(z3, "flock /var/lib/mesosc/lock true");
-    // A replacement has no downtime only if no other setting changes with it.
-    const unchanged = withThird(
-      4,
-      "snapshotSizeFactor = 0.33  forceSnapshotSync = false  environment { JMXDISABLE = unset }",
-    );
-    const { output } = await run.checkout.rollOut(unchanged, "", { driver: applyWithoutDowntime });
+    const { output } = await run.checkout.rollOut(withThird(4), "", { driver: applyWithoutDowntime });
     expect(output).toContain("The rollout has finished");
     await assertRestored(run, [z1, z2, z4], { ...backup, saved: run.workload.acknowledged(), later: [] });
   });
