@@ -38,7 +38,8 @@
       loop_control: { label: "{{ item.name }}" }
 
     - name: Render the library of the guards
-      ansible.builtin.template: { src: guard-library.sh.j2, dest: "{{ root }}/etc/mesosc/lib/guard.sh", mode: "0644" }
+      ansible.builtin.template:
+        { src: guard-library.sh.j2, dest: "{{ root }}/etc/mesosc/lib/start-guard.sh", mode: "0644" }
 
     - name: Render units
       ansible.builtin.template:

@@ -17,7 +17,7 @@ const preflight = [
 
 const rollout = [
   ...partsIn("lib", "mounts storage processes sockets addresses services packages requests tools archives logs"),
-  ...partsIn("lib", "log-writes reachability user"),
+  ...partsIn("lib", "log-writes reachability user links"),
   ...loadCheck,
   ...partsIn(
     "rollout",

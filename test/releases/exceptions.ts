@@ -80,15 +80,16 @@ export const exceptions: readonly Exception[] = [
   {
     rule: "restarts",
     versions: ["0.12.0"],
-    findings: ["zookeeper: files changed", "zookeeper: restart"],
-    reason: "Without the Java agent, a server keeps running after a failed write to its transaction log.",
-    announcement: "Every ZooKeeper server restarts once",
+    findings: [/^(zookeeper|mesos-master|mesos-slave|marathon): (files changed|restart)$/],
+    reason:
+      "Root followed the user's links at each start, and a server kept running after a failed write to its transaction log.",
+    announcement: "Every ZooKeeper server, master and agent restarts once",
   },
   {
     rule: "pipelines",
     findings: [/^(plan|compile) (cluster|secrets|clients)\.mesos .*: exits with 1$/],
     reason: "Each of these clusters has an ensemble, whose start script now adds the Java agent.",
-    announcement: "Every ZooKeeper server restarts once",
+    announcement: "Every ZooKeeper server, master and agent restarts once",
   },
   {
     rule: "restarts",

@@ -78,7 +78,7 @@ async function withOtherScripts(out: string) {
   let text = readFileSync(manifest, "utf8")
     .replace(`"mesosc":"${version}"`, '"mesosc":"0.6.0"')
     .replaceAll(/("files":"[\da-f]{32}_)\w+/g, "$1former");
-  for (const library of fastGlob.sync("*/etc/mesosc/lib/guard.sh", { cwd: join(folder, out), absolute: true })) {
+  for (const library of fastGlob.sync("*/etc/mesosc/lib/start-guard.sh", { cwd: join(folder, out), absolute: true })) {
     const code = readFileSync(library, "utf8");
     writeFileSync(library, `${code}# former\n`);
     text = text.replaceAll(sha256(code), sha256(`${code}# former\n`));
@@ -88,7 +88,7 @@ async function withOtherScripts(out: string) {
 }
 
 describe("beside the scripts of another version", () => {
-  const library = "cluster-tree/m1/etc/mesosc/lib/guard.sh";
+  const library = "cluster-tree/m1/etc/mesosc/lib/start-guard.sh";
   const compileTree = ["compile", "cluster.mesos", "-o", "cluster-tree", "--check"];
 
   test("both commands say why they pass", async () => {
@@ -129,7 +129,7 @@ describe("beside the scripts of another version", () => {
     change(join(folder, library));
     expect(await call(compileTree)).toMatchObject({
       exitCode: 1,
-      results: expect.stringContaining("m1/etc/mesosc/lib/guard.sh"),
+      results: expect.stringContaining("m1/etc/mesosc/lib/start-guard.sh"),
     });
   });
 

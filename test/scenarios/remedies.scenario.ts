@@ -60,7 +60,7 @@ scenario("status counts neither servers that would fail at a restart, nor dead h
   await shell(z1, "mv /usr/bin/java /usr/bin/java.removed");
   expect.soft(await status()).toMatch(/^degraded: .* tolerates 1 failure; z1 is at risk .*election: .*java/);
   await shell(z2, `chown root: ${data}`);
-  await shell(z3, "mv /etc/mesosc/lib/guard.sh /root");
+  await shell(z3, "mv /etc/mesosc/lib/start-guard.sh /root");
   const atRisk = await status();
   expect.soft(atRisk).toContain("is serving, but tolerates no failures; z[1..3] are at risk");
   expect.soft(atRisk).toMatch(/z3 zookeeper [^]*its start guard refuses/);

@@ -4,7 +4,7 @@
 //
 //     "z1":{"ids":{"main":1},"address":"192.0.2.1","os":"debian12","services":["zookeeper"],"releases":{"zookeeper":"3.8.0"},
 //       "fixed":{"zookeeper":{"zookeeper":{"dataDir":"/var/lib/zookeeper"}}},"programs":[{"name":"zookeeper","options":{…},…}],
-//       "files":[{"path":"/etc/mesosc/lib/guard.sh","mode":"0644","owner":"root","group":"root","sha256":"624b…",…},…]}
+//       "files":[{"path":"/etc/mesosc/lib/start-guard.sh","mode":"0644","owner":"root","group":"root","sha256":"624b…",…},…]}
 //
 //     ids        the server ID in each ensemble
 //     fixed      the settings that can't simply change later, by daemon and service

@@ -7,7 +7,7 @@ import { entryOf } from "./manifest.ts";
 /**
  * A node's line in the manifest, without the digests that include mesosc's own code, for comparing it with another such line:
  *
- *     in    "z1":{"files":[{"path":"/etc/mesosc/lib/guard.sh",…}],"programs":[{"name":"zookeeper","files":"7d17…"}]}
+ *     in    "z1":{"files":[{"path":"/etc/mesosc/lib/start-guard.sh",…}],"programs":[{"name":"zookeeper","files":"7d17…"}]}
  *     out   {"isArchive":false,"hasPlaybook":false,"files":[],"records":[{"name":"zookeeper"}]}
  */
 export function withoutOwnCode(node: string, entry: string): string {

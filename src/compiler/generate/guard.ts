@@ -1,11 +1,12 @@
-// Generates the guard: the script that prevents a service from starting without its data, and gives that data to the service's
-// user. All init systems run it.
+// Generates the guard: the script that prevents a service from starting without its data, creates its directories, and gives both to
+// the service's user. All init systems run it.
 //
 // Each service gets a short script with its own values, which loads a shared library. The sources of both are in
 // targets/runtime/host/guard. A "view" holds the values for the script's template, already quoted for the shell.
 import { memoize } from "../../support/memoize.ts";
 import type { Origin } from "../model/cluster.ts";
 import { guardPath, normalizePath, stateDirectoriesOf, type StateDirectory } from "../model/state-directories.ts";
+import { keystoreScriptPath } from "../model/tls/converted-keystore.ts";
 import { render, type View } from "../targets/render.ts";
 import type { GuardSource, InitTarget } from "../targets/target.ts";
 import type { Installation } from "./installation.ts";
@@ -23,9 +24,13 @@ interface Context {
   readonly quoter: Quoter;
 }
 
-/** The guard and its libraries, if the service has state. `drafts` are the daemon's files. */
+export function hasGuard({ stateDirectories, directories, logDirectories }: Service): boolean {
+  return stateDirectories !== undefined || directories.length > 0 || logDirectories !== undefined;
+}
+
+/** The guard and its libraries. `drafts` are the daemon's files. */
 export function guardFiles(installation: Installation, service: Service, drafts: readonly Draft[]): Draft[] {
-  if (service.stateDirectories === undefined) return [];
+  if (!hasGuard(service)) return [];
   const { member } = installation;
   const { guard } = member.init;
   const hasJavaAgent = member.role.kind === "ensemble";
@@ -42,14 +47,22 @@ export function guardFiles(installation: Installation, service: Service, drafts:
       files: directories.flatMap((directory, index) => createFileViews(directory, index, context)),
       createsUser: service.createsUser === true,
       hasJavaAgent,
-      takeover: createTakeoverViews(service, context),
+      keystoreScript: service.buildsKeystore === true && keystoreScriptPath(service.name),
+      preparations: [
+        ...createTakeoverViews(service, context),
+        ...createCalls("own_directory", service.directories.map(normalizePath), context),
+        ...createCalls("close_directory", service.logDirectories ?? [], context),
+      ],
     });
   }
 
   const facts = { path: guardPath(service.name), reader: "shell" } as const;
   // The path has no placeholders to fill.
   const metadata = draftMetadata(facts, member, service.name, (text) => text);
-  const files = [createDraft(metadata, write), libraryDraft("guard.sh", readLibrary(guard), member, service.name)];
+  const files = [
+    createDraft(metadata, write),
+    libraryDraft("start-guard.sh", readLibrary(guard), member, service.name),
+  ];
   if (hasJavaAgent) files.push(libraryDraft("zookeeper-java-agent.sh", readJavaAgent(guard), member, service.name));
   return files;
 }
@@ -131,16 +144,20 @@ function createFileViews({ option, files: dataPatterns }: StateDirectory, index:
   });
 }
 
-/** The calls that hand the service's files to its user. Root needs none, and an image hands the data to its own user. */
+/** A call of the library's function `action` for each path. */
+function createCalls(action: string, paths: readonly string[], { installation, quoter }: Context): View[] {
+  return [...new Set(paths)].map((path) => ({
+    action,
+    path: quoter.quote({ text: path, moreOrigins: () => originsOfDirectory(path, installation) }),
+    patterns: "",
+  }));
+}
+
+/** The calls that hand the files of a service with data to its user. Root needs none, and an image hands the data to its own user. */
 function createTakeoverViews(service: Service, context: Context): View[] {
   const { installation, drafts, quoter } = context;
   if (service.user === "root" || installation.layout.isImage === true) return [];
-  const calls = (action: string, paths: readonly string[]): View[] =>
-    [...new Set(paths)].map((path) => ({
-      action,
-      path: quoter.quote({ text: path, moreOrigins: () => originsOfDirectory(path, installation) }),
-      patterns: "",
-    }));
+  const calls = (action: string, paths: readonly string[]): View[] => createCalls(action, paths, context);
   const data = context.directories
     .filter(({ files }) => files.length > 0)
     .map(({ base, below, files }) => ({
@@ -148,11 +165,12 @@ function createTakeoverViews(service: Service, context: Context): View[] {
       path: quoter.quote({ text: base + below, moreOrigins: () => originsOfDirectory(base, installation) }),
       patterns: quoter.quote({ text: files.join(" ") }),
     }));
+  if (data.length === 0) return [];
   const directories = service.directories.map(normalizePath);
   const logs = calls("take_over logs", directories);
   if (service.createsUser !== true) return [...data, ...logs];
   const secrets = drafts.filter(({ secretOwner }) => secretOwner === service.user).map(({ path }) => path);
-  // The init system gives each directory to the user only after the guard has run.
+  // `own_directory` runs after these calls, so the user can't enter an inner directory yet.
   const outermost = directories.filter((path) => !directories.some((other) => path.startsWith(`${other}/`)));
   const parents = outermost.map(parentOf);
   const prefix = installation.layout.prefix === undefined ? "" : (prefixOf(installation) ?? "");

@@ -75,7 +75,7 @@ export function collectDrafts(installed: readonly InstalledService[], daemons?: 
   return [...byPath.values()].sort((left, right) => (left.path < right.path ? -1 : 1));
 }
 
-/** The script that builds a service's Java keystore, and its library. Init systems run it before each start, in place of a guard. */
+/** The script that builds a service's Java keystore, and its library. The guard runs it before each start, or else the init system. */
 function keystoreFiles({ member, service }: InstalledService): Draft[] {
   const keystore = convertedKeystoreOf(member);
   const { name, templates } = member.role.target;

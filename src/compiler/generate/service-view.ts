@@ -9,6 +9,7 @@ import type { View } from "../targets/render.ts";
 import { templateLimitNames } from "../targets/service-limits.ts";
 import type { Platform, Reader } from "../targets/target.ts";
 import { memoize } from "../../support/memoize.ts";
+import { hasGuard } from "./guard.ts";
 import type { Service } from "./tree.ts";
 import { quote, type QuoteStyle } from "./quote.ts";
 import { quoteStanza } from "./quote/shell.ts";
@@ -96,7 +97,7 @@ export function serviceView(
   const [program = "", ...rest] = command;
   const { order, stopOrder } = orderDigits(position);
   const keystoreScript = service.buildsKeystore && keystoreScriptPath(service.name);
-  const script = service.stateDirectories === undefined ? keystoreScript : guardPath(service.name);
+  const script = hasGuard(service) ? guardPath(service.name) : keystoreScript;
   const linesIn = (section: UnitSection): string =>
     (service.unitLines ?? []).flatMap((line) => (line.section === section ? line.text : [])).join("\n");
   const own: Record<ServiceVariable, View> = {
@@ -122,7 +123,7 @@ export function serviceView(
     guard: script === undefined ? "" : `/bin/sh ${argument(script)}`,
     firewallGuard: firewallGuardCommand(service.name),
     requiredMounts: [...new Set(service.stateDirectories?.flatMap(requiredMount))].join(" "),
-    preparesAsRoot: script !== undefined || service.directories.length > 0 || service.logDirectories !== undefined,
+    preparesAsRoot: script !== undefined,
     after: service.after,
     needs: service.needs ?? [],
     restarts: service.restart !== "no",

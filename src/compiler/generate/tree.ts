@@ -46,7 +46,7 @@ export interface Service extends ServiceLimits {
   readonly directories: readonly string[];
   /** Closed to other users before the service starts, if they exist. */
   readonly logDirectories?: readonly string[];
-  /** The directories that its guard script checks before each start. Undefined if it has no state, and therefore no guard. */
+  /** The directories that its guard script checks before each start. Undefined if it has no state. */
   readonly stateDirectories?: readonly string[] | undefined;
   /** Set if a script builds its Java keystore before each start. */
   readonly buildsKeystore?: true;

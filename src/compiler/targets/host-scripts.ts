@@ -20,7 +20,7 @@ const backup = {
 export const libraryParts = {
   log: ["log/log.sh"],
   exitOnLogError: partsIn("exit", "jar.generated unpack"),
-  guard: ["lib/mounts.sh", "lib/user.sh", "guard/guard.sh"],
+  guard: [...partsIn("lib", "mounts user links"), ...partsIn("guard", "owners guard")],
   zookeeperBackup: [...backup.before, ...backup.daemons.zookeeper, ...backup.after],
   masterBackup: [...backup.before, ...backup.daemons["mesos-master"], ...backup.after],
 };

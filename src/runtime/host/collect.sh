@@ -8,6 +8,7 @@
 # environment of running daemons. Private keys, keystores and keytabs are omitted.
 #: reads tls_endpoints
 #: sets log_corruption port service
+#: internal output rules
 set -u
 umask 077
 PATH=$PATH:/usr/sbin:/sbin
@@ -350,20 +351,36 @@ ls /var/lib/mesosc/*.stopped >>files 2>/dev/null
 first_change='^each_part require_prepared$'
 for guard in /etc/mesosc/*-guard.sh; do
   if [ "$(id -u)" != 0 ] || [ ! -f "$guard" ]; then continue; fi
-  # A current guard sets its values, and then sources the shared code in lib/guard.sh, its library. The branches handle, in order:
-  # a guard of 0.5 or older, which has all code itself; an unrecognized guard; a current guard; and one whose library is missing.
+  # A current guard sets its values, and then sources the shared code, its library. The branches handle, in order: a guard of 0.5 or
+  # older, which has all code itself; an unrecognized guard; a current guard; and one whose library is missing.
+  library=$(grep -o -m 1 '/etc/mesosc/lib/[a-z-]*guard\.sh' "$guard" | head -n 1)
   if grep -q "$first_change" "$guard"; then
     code=$(sed "/$first_change/,\$d" "$guard")
   elif ! grep -q '^# The library ' "$guard"; then
     continue
-  elif grep -qs "$first_change" /etc/mesosc/lib/guard.sh; then
-    code=$(sed '/^# The library /,$d' "$guard" && sed "/$first_change/,\$d" /etc/mesosc/lib/guard.sh)
+  elif grep -qs "$first_change" "$library"; then
+    code=$(sed '/^# The library /,$d' "$guard" && sed "/$first_change/,\$d" "$library")
   else
     # Without its library, the guard only refuses.
-    code=$(grep -vF '. /etc/mesosc/lib/' "$guard")
+    code=$(sed '/^# The library /,$d' "$guard" && tail -n 2 "$guard")
   fi
   timeout 10 sh -c "$code" >>refusals 2>&1 </dev/null
 done
+
+# Why a firewall guard would refuse: a test run of its script, such as /etc/mesosc/c-firewall.sh, and of the rules beside it.
+rule_problems() {
+  command -v nft >/dev/null || { echo "nft is missing. Install the package nftables." && return; }
+  sh -n "$1.sh" || return
+  for rules in "$1.nft" "$1.rollout.nft"; do
+    [ "$rules" = "$1.nft" ] || [ -e "$rules" ] || continue
+    output=$(timeout 10 nft -c -f "$rules" 2>&1) || printf '%s\n' "$output"
+  done
+}
+for guard in /etc/mesosc/*.firewall-guard.sh; do
+  [ "$(id -u)" = 0 ] && script=$(grep -so -m 1 '/etc/mesosc/[^ /]*-firewall\.sh' "$guard") || continue
+  problem=$(PATH=$PATH:/usr/sbin:/sbin rule_problems "${script%.sh}" 2>&1 </dev/null | head -n 1)
+  [ -z "$problem" ] || echo "mesosc: not starting $(basename "$guard" .firewall-guard.sh): its firewall rules can't be loaded: $problem"
+done >>refusals
 
 # The schedule, the last run and the archives of each backup script. A network file system can hang.
 for script in /etc/mesosc/*-backup.sh; do

@@ -85,6 +85,51 @@ true >/etc/mesosc/lib/zookeeper-java-agent.sh; start`;
     ]);
   });
 
+  describe("directories inside the user's own", () => {
+    const nested = ensemble(`dataDir = "/srv/data"  dataLogDir = "/srv/data/a/tx"  log_dir = "/srv/data/b/logs"`);
+    const canary =
+      "mkdir -p -m 755 /srv/canary /srv/canary/logs /srv/canary/tx; canaries() { ls -lnR /srv/canary; ls -lnd /srv/canary; }";
+
+    test("are created, given to the user, and closed if they have logs", async () => {
+      expect(await lines(nested, "start; stat -c '%U %a' /srv/data /srv/data/a/tx /srv/data/b/logs")).toEqual([
+        "started",
+        "nobody 755",
+        "nobody 755",
+        "nobody 750",
+      ]);
+    });
+
+    test.each([
+      ["b/logs", "started"],
+      ["b", "started"],
+      ["a/tx", "zookeeper: can't create its data directory /srv/data/a/tx/version-2: Root doesn't follow"],
+      ["a", "zookeeper: can't create its data directory /srv/data/a/tx/version-2: Root doesn't follow"],
+    ])("root changes nothing behind the user's link at %s", async (path, outcome) => {
+      const commands = `${canary}; mkdir -p /srv/data/a /srv/data/b; rm -rf /srv/data/${path}; ln -s /srv/canary /srv/data/${path}; chown -hR nobody /srv/data
+        canaries >/run/before; start; canaries | diff /run/before -; grep -c 'symbolic link /srv/data/${path},' /run/message`;
+      expect(await lines(nested, commands)).toEqual([expect.stringContaining(outcome), "1"]);
+    });
+
+    test("root doesn't follow its own link to a link of the user", async () => {
+      const commands = `${canary}; start; ln -s /srv/canary /srv/data/c; chown -h nobody /srv/data/c
+        rm -r /srv/data/b/logs; ln -s ../c /srv/data/b/logs; canaries >/run/before; start; canaries | diff /run/before -`;
+      expect(await lines(nested, commands)).toEqual(["started", "started"]);
+    });
+
+    test("root doesn't follow a link that appears during the start", async () => {
+      const commands = `${canary}; start; rm -r /srv/data/b/logs; mkdir /run/bin; mount --bind /run/bin /usr/local/sbin
+        printf '#!/bin/sh\\n[ "$1" != ./logs ] || exec ln -s /srv/canary logs\\nexec /bin/mkdir "$@"\\n' >/run/bin/mkdir; chmod +x /run/bin/mkdir
+        canaries >/run/before; start; canaries | diff /run/before -`;
+      expect((await lines(nested, commands))[1]).toContain("Root doesn't follow the symbolic link /srv/data/b/logs");
+    });
+
+    test("behind the user's link to its own directory, the service starts with closed logs", async () => {
+      const commands = `mkdir -p /srv/data /srv/disk; ln -s /srv/disk /srv/data/a; ln -s /srv/disk /srv/data/b; chown -hR nobody /srv/d*
+        start; cat /run/message; start; stat -c '%U %a' /srv/disk/tx/version-2 /srv/disk/logs`;
+      expect(await lines(nested, commands)).toEqual(["started", "started", "nobody 750", "nobody 750"]);
+    });
+  });
+
   test("only a new data directory becomes private", async () => {
     const commands =
       "mkdir -p -m 755 /srv/data/version-2; start; stat -c %a /srv/data/version-2 /srv/log /srv/log/version-2";
@@ -127,10 +172,12 @@ true >/etc/mesosc/lib/zookeeper-java-agent.sh; start`;
     });
 
     test.each([
-      ["root", "zookeeper", "started"],
-      ["nobody", "root", "zookeeper: the user zookeeper can't write to /srv/zk/data/version-2."],
-    ])("behind a link that %s owns, the data belongs to %s", async (maker, owner, outcome) => {
-      const commands = `start; cp version-2/* /srv/other; rm -r version-2; ln -s /srv/other version-2; chown -h ${maker} version-2; start
+      ["root", "root", "zookeeper", "started"],
+      ["nobody", "root", "root", "zookeeper: the user zookeeper can't write to /srv/zk/data/version-2."],
+      ["root", "zookeeper", "root", "zookeeper: the user zookeeper can't write to /srv/zk/data/version-2."],
+    ])("behind a link of %s in a directory of %s, the data belongs to %s", async (maker, parent, owner, outcome) => {
+      const commands = `start; cp version-2/* /srv/other; rm -r version-2; ln -s /srv/other version-2
+        chown -h ${maker} version-2; chown ${parent} .; start
         owners /srv/other/file`;
       expect(await onFormerHost(commands)).toEqual(["started", outcome, owner]);
     });
@@ -221,7 +268,8 @@ true >/etc/mesosc/lib/zookeeper-java-agent.sh; start`;
     ["echo 'a /var/lib xfs nofail' >/etc/fstab", /\/var\/lib is not mounted/],
     [`mkdir -p ${marker}`, /can't read the list of its data directories/],
     [`mkdir /var/lib/mesosc; : >${marker}`, /has no data/],
-    ["mount -o remount,ro /var", /can't write \S+zookeeper.data/],
+    ["mount -o remount,ro /var", /can't prepare its directory \/var\/log\/zookeeper/],
+    ["mount --bind -o ro /var/lib /var/lib", /can't write \S+zookeeper.data/],
     ["mount -o remount,ro /srv", /can't create its data directory/],
     ["configure dataDir data", /can't check the directory data in/],
   ])("refuses a start that it can't check or record: %s", async (fault, problem) => {
@@ -332,7 +380,7 @@ test.skipIf(lacks("shellcheck"))("shellcheck has no warnings", async () => {
   expect(
     run("shellcheck", [
       ...scripts,
-      ...["guard", "zookeeper-java-agent"].map((name) => `${tree}/etc/mesosc/lib/${name}.sh`),
+      ...["start-guard", "zookeeper-java-agent"].map((name) => `${tree}/etc/mesosc/lib/${name}.sh`),
     ]),
   ).toMatchObject({ status: 0, stdout: "" });
 });

@@ -377,13 +377,13 @@ describe.each(Object.entries(inits))("on %s", (os, { init, enabled, disabled }) 
     const switchedOff = tree.services.flatMap((service) => service.switchedOff.filter((name) => !running.has(name)));
     expect(new Set(switchedOff)).toEqual(new Set(daemon.disabled));
 
+    const isGuarded = ({ stateDirectories, directories = [] }: (typeof daemon.services)[number]): boolean =>
+      stateDirectories !== undefined || directories.length > 0;
     const files = [
       ...daemon.files,
       ...daemon.services.flatMap(({ name }, position) => enabled(name, position)),
-      ...daemon.services.flatMap(({ name, stateDirectories }) =>
-        stateDirectories === undefined ? [] : [`0644 root /etc/mesosc/${name}-guard.sh`],
-      ),
-      ...(daemon.services.some((each) => each.stateDirectories) ? ["0644 root /etc/mesosc/lib/guard.sh"] : []),
+      ...daemon.services.filter(isGuarded).map(({ name }) => `0644 root /etc/mesosc/${name}-guard.sh`),
+      ...(daemon.services.some(isGuarded) ? ["0644 root /etc/mesosc/lib/start-guard.sh"] : []),
       ...(daemon.services.some(({ name }) => name === "zookeeper")
         ? ["0644 root /etc/mesosc/lib/zookeeper-java-agent.sh"]
         : []),

@@ -139,7 +139,7 @@ export interface ServiceFacts {
    * @expects a user name such as "marathon"
    */
   readonly user?: string;
-  /** No package creates `user`, so the start guard does. Only a daemon with `stateDirectories` has a guard. */
+  /** No package creates `user`, so the start guard does. That requires `stateDirectories`. */
   readonly createsUser?: true;
   readonly workingDirectory?: PlainPath;
   /** Directories to create before the service starts, owned by its user: paths, or options that contain one. */

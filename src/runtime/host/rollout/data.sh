@@ -65,9 +65,12 @@ copy_into() {
 }
 
 # Other users get no access, even if $1 allows it: a parent may have protected $1, as /var/lib/zookeeper does in Debian's package.
-mkdir_like() {
-  [ -d "$2" ] || { mkdir -p "$2" && chown --reference="$1" "$2" && chmod --reference="$1" "$2" && chmod o= "$2"; }
-}
+# The service's user can replace the new directory with a link, which `stat` doesn't follow.
+mkdir_like() (
+  [ ! -d "$2" ] || return 0
+  mkdir -p "$2" && cd -P "$2" && [ "$(stat -c %d:%i .)" = "$(stat -c %d:%i "$2")" ] || return
+  chown --reference="$1" . && chmod --reference="$1" . && chmod o= .
+)
 
 # move_aside DIRECTORY ASIDE FILE…
 move_aside() {

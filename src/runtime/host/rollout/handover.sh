@@ -99,10 +99,14 @@ print_owners() {
   each_data_dir print_data_dir_owner "$directories" "$directories"
 }
 
-# The daemon's user can replace a data directory with a symbolic link, so neither `stat` nor `chown -R` may follow one.
 print_data_dir_owner() {
-  stat -c '-R %u:%g %n' "$1" 2>/dev/null || true
+  stat -Lc '-R %u:%g %n' "$1" 2>/dev/null || true
 }
+
+# Takes a line of `print_owners`. The start guard has changed no owner behind a link that `enter_directory` doesn't follow.
+restore_owner() (
+  ! enter_directory "$3" || chown "$1" "$2" .
+)
 
 # Replaces a file with the output of a command, which reads the previous contents: FILE COMMAND…
 edit() {
@@ -203,7 +207,7 @@ verify_takeover() {
 enable_predecessor() {
   local option owner path is_restored=yes saved=$records/$service.predecessor
   has_predecessor && [ -e "$saved/imported" ] || return 0
-  while read -r option owner path; do chown "$option" "$owner" "$path"; done < <(cat_existing "$saved/owners")
+  while read -r option owner path; do restore_owner "$option" "$owner" "$path"; done < <(cat_existing "$saved/owners")
   while IFS= read -r path; do
     restore_original "$path" || is_restored=""
   done < <(cat_existing "$saved/changed")

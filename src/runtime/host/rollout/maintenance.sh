@@ -195,7 +195,7 @@ is_out_of_service() {
 }
 
 # Blocks the service with the marker SERVICE.stopped, whose content is $1. SysV scripts read it themselves, and so do start
-# guards. But a framework has no guard, and systemd would retry a guard forever, so units and upstart jobs get a file too. No
+# guards. But a framework may have no guard, and systemd would retry a guard forever, so units and upstart jobs get a file too. No
 # generated file changes, so this isn't drift.
 prevent_start() {
   if has_systemd; then

@@ -2,9 +2,10 @@
 # sources this code. With the argument `user`, it only creates the user.
 #
 # The marker lists the data directories with which the service has been started. Without a marker, this is a first start.
-#: reads creates_user service start_command takes_over user
-#: internal action answer configured copy directory file former is_verified path pattern patterns problem rest seen setting
-#: internal suffix value
+#: reads service start_command
+#: sets stamp
+#: internal action answer configured copy directory file former is_recorded is_verified path patterns problem recorded
+#: internal rest seen setting suffix value
 
 PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
 umask 022
@@ -160,98 +161,23 @@ is_missing_in() {
   [ ! -e "$copy" ] || { [ "$file" -nt "$copy" ] && ! cmp -s -- "$file" "$copy"; }
 }
 
-# The stamp distinguishes a directory that the service hasn't written to yet from one that was emptied.
-prepare() {
-  # shellcheck disable=SC2174 # only the data is private, and an existing directory keeps its mode
-  mkdir -p -m 750 -- "$1" || return
-  any_file "$1" '*' true || chown -h -- "$user:$(id -g -- "$user")" "$1" || return
-  if [ -e "$1/$stamp" ] || [ -L "$1/$stamp" ]; then return; fi
-  (set -C && true >"$1/$stamp") && chown -h -- "$user:$(id -g -- "$user")" "$1/$stamp" || return
-  flush "$1/$stamp" "$1" "$1/.."
-}
-
 require_prepared() {
   require_user
-  [ -n "$is_recorded" ] || problem=$(prepare "$1" 2>&1) ||
+  [ -n "$is_recorded" ] || problem=$(create_data_directory "$1" 2>&1) ||
     refuse "can't create its data directory $1: $problem" "Correct that, then run: $start_command"
 }
 
-require_user() {
-  [ -z "${creates_user-}" ] || problem=$(create_user "$user" 2>&1) ||
-    refuse "can't create the user $user: $problem" "Create that user, or set \`user\` in the cluster file, then run: $start_command"
-}
-
-# take_over data|logs|secret PATH [PATTERNS]. No record is kept of a takeover, so the next start completes an interrupted one.
-# The paths come from the cluster file, and never from zoo.cfg, which the user may own.
-take_over() {
-  [ -e "$2" ] || return 0
-  if is_redirected "$2"; then
-    [ "$1" != data ] || ! is_denied -w "$2" || refuse "the user $user can't write to $2." \
-      "The path leads through the symbolic link $path, which root doesn't own, so the owner of the data wasn't changed." \
-      "Check the link's target, make $user the owner of the data, then run: $start_command"
-    return 0
+check_marker() {
+  # Without its file system, the marker would be missing, and this would look like a first start.
+  require_mount "$records"
+  [ -e "$marker" ] || [ -L "$marker" ] || return 0
+  recorded=$(cat "$marker" 2>&1) || refuse "can't read the list of its data directories: $recorded" "Correct that, then run: $start_command"
+  if [ "$recorded$newline" = "$configured" ]; then
+    each_part require_populated
+    is_recorded=yes
+  else
+    each_part require_moved
   fi
-  problem=$("take_$1" "$2" "${3-}" 2>&1) ||
-    refuse "can't make $user the owner of its files in $2: $problem" "Correct that, then run: $start_command"
-}
-
-# Succeeds if the path $1 leads through a link that root didn't make, and sets `path` to that link. The user could point such a link at
-# any file.
-is_redirected() {
-  path=$1
-  while [ -n "$path" ]; do
-    if [ -L "$path" ] && [ "$(stat -c %u -- "$path")" != 0 ]; then return 0; fi
-    path=${path%/*}
-  done
-  return 1
-}
-
-# The user owns the parent, and could give any directory in it this name. So a directory with files must have data ($2).
-# shellcheck disable=SC2010 # no name is used
-take_data() {
-  cd -P -- "$1" || return
-  if [ "$(stat -c %u .)" = "$(id -u -- "$user")" ]; then
-    take_listed '*'
-  elif any_file . "$2" true || ! ls -A | grep -qvx -e "$stamp" -e lost+found; then
-    chown -hR -- "$user:$(id -g -- "$user")" .
-  fi
-}
-
-# The directory can also have the files of other software, and generated ones. A leftover .tmp file would prevent a rewrite.
-take_logs() {
-  cd -P -- "$1" && take_listed '*.log' '*.log.[0-9]*' '*.tmp'
-}
-
-# A file that was copied before the user existed belongs to root. It has a secret if only its owner can read it.
-take_secret() {
-  case $(stat -c %a -- "$1") in ?00) cd -P -- "${1%/*}/" && take_listed "${1##*/}" ;; esac
-}
-
-# Takes over the regular files in the current directory that match one of the patterns. A file with several names is left alone,
-# because the user can write to the directory, and could have linked a file of root there.
-take_listed() {
-  # shellcheck disable=SC2012 # minimal images lack find, and -q replaces line breaks
-  ls -Alnq --time-style=+- | awk -v id="$(id -u -- "$user")" '/^-/ && $2 == 1 && $3 != id { print substr($0, index($0, " - ") + 3) }' |
-    while IFS= read -r file; do
-      for pattern; do
-        # shellcheck disable=SC2254 # it is a pattern
-        case $file in $pattern) [ ! -e "$file" ] || chown -h -- "$user:$(id -g -- "$user")" "./$file" || exit ;; esac
-      done
-    done
-}
-
-# Opening a directory that isn't the service's own could expose the other files in it, so the operator has to decide.
-require_access() {
-  [ ! -e "$1" ] || ! is_denied -x "$1" || refuse "the user $user can't enter $1." \
-    "Give that user access to it and to the directories above it, or set \`user = root\` in the cluster file." \
-    "Then run: $start_command"
-}
-
-# is_denied -x|-w PATH. Succeeds only if the test ran as the user, and failed.
-is_denied() {
-  # shellcheck disable=SC2016 # the second shell expands it
-  chroot --userspec="$user:$(id -g -- "$user")" --groups="$(id -G -- "$user" | tr ' ' ,)" / /bin/sh -c 'test "$@"' sh "$@" 2>/dev/null
-  [ $? = 1 ]
 }
 
 write_marker() {
@@ -282,23 +208,11 @@ find_directories
 each_directory require_mount
 configured=
 each_part add_configured
-[ -n "$configured" ] || exit 0
-
-# Without its file system, the marker would be missing, and this would look like a first start.
-require_mount "$records"
 is_recorded=
-if [ -e "$marker" ] || [ -L "$marker" ]; then
-  recorded=$(cat "$marker" 2>&1) || refuse "can't read the list of its data directories: $recorded" "Correct that, then run: $start_command"
-  if [ "$recorded$newline" = "$configured" ]; then
-    each_part require_populated
-    is_recorded=yes
-  else
-    each_part require_moved
-  fi
-fi
+if [ -n "$configured" ]; then check_marker; else is_recorded=yes; fi
 # `mesosc status` runs the guard up to the next line, so nothing before it may change the host.
 each_part require_prepared
-[ -z "${takes_over-}" ] || take_over_files
+prepare_files
 [ -n "$is_recorded" ] || problem=$(write_marker 2>&1) ||
   refuse "can't write $marker: $problem" "Without that file, a loss of its data would go unnoticed." "Correct that, then run: $start_command"
 exit 0

@@ -27,7 +27,7 @@ function rootWith(units: readonly Definition[]): { readonly root: string; readon
   const programs = units.flatMap(({ service }) =>
     service === undefined ? [] : [String(service.command[0] ?? ""), `/etc/init.d/${service.name}`],
   );
-  for (const program of new Set(["/bin/sh", "/bin/bash", "/bin/mkdir", "/bin/chown", ...programs])) {
+  for (const program of new Set(["/bin/sh", "/bin/bash", ...programs])) {
     put(program, "#!/bin/sh\n");
     chmodSync(join(root, program), 0o755);
   }

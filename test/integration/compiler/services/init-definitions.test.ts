@@ -165,9 +165,9 @@ describe.skipIf(lacks("dash"))("an upstart job", () => {
         command: ["/bin/sh", program, "x"],
         user: "daemon",
         workingDirectory: directory,
-        directories: [directory],
       }),
     );
+    mkdirSync(directory);
     run("chmod", ["755", folder]);
     const { stdout, stderr } = run("dash", ["-c", `printf '%s\\0' $$; exec dash -e "$0"`, written("user.sh", body)]);
     expect(stderr).toBe("");

@@ -257,8 +257,8 @@ describe.skipIf(!isInstalled).each([
       environmentFile,
       user: "daemon",
       workingDirectory: directory,
-      directories: [directory],
     });
+    mkdirSync(directory, { mode: 0o755 });
     expect(call("start")).toBe(0);
     await until(() => log().includes("y'>"));
     expect(log()).toBe(`<daemon><daemon><${directory}><it's\n$5><\`b\`><512><$y'>`);
@@ -277,15 +277,12 @@ describe.skipIf(!isInstalled).each([
 
   it("hides its log from other users, and the readable logs that it finds", async () => {
     const fresh = box({ command: ["/bin/sh", "-c", "echo opensesame; umask; sleep 600"] });
-    const directory = join(fresh.folder, "logs");
-    const upgraded = box({ logDirectories: [directory, "/nowhere"] });
+    const upgraded = box({});
     const logs = ["probe.log", "probe.log.1.gz", "probe.log-20270105"].map((name) => join(upgraded.folder, name));
     for (const path of logs) writeFileSync(path, "opensesame", { mode: 0o644 });
-    mkdirSync(directory, { mode: 0o755 });
-    writeFileSync(join(directory, "old"), "opensesame", { mode: 0o644 });
     expect([fresh.call("start"), upgraded.call("start")]).toEqual([0, 0]);
-    await until(() => fresh.log() === "opensesame\n0022\n" && (statSync(directory).mode & 0o7) === 0);
-    const paths = [join(fresh.folder, "probe.log"), ...logs, join(directory, "old")];
+    await until(() => fresh.log() === "opensesame\n0022\n");
+    const paths = [join(fresh.folder, "probe.log"), ...logs];
     const { stdout, stderr } = run("chroot", ["--userspec=nobody:", "/", "cat", ...paths]);
     expect([stdout, stderr.match(/Permission denied/g)?.length]).toEqual(["", paths.length]);
   });

@@ -117,21 +117,17 @@ describe.skipIf(lacks("namespaces", "dash"))("run by the shell with -e", () => {
     ["ubuntu14.04", "dash", "/var/log/upstart/probe.log"],
   ])("a job on %s hides its logs from other users, and limits their size", async (platform, shell, log) => {
     const wait = `for _ in $(seq 300); do [ -s ${log} ] || [ -e ${log}.1 ] || break; sleep 0.1; done`;
-    const job = definitionOf(
-      "upstart",
-      platform,
-      aService({ command: ["/bin/sh", "/wait"], logDirectories: ["/logs"] }),
-    );
+    const job = definitionOf("upstart", platform, aService({ command: ["/bin/sh", "/wait"] }));
     const script = readJob(shell === "bash" ? "0.6.5" : "1.12", job).script() ?? "";
     const folder = temporaryFolder({ script, wait, "log.sh": logLibrary });
-    const steps = `mkdir -p "$root/etc/mesosc/lib" "$root/var/log/upstart" "$root/logs"
+    const steps = `mkdir -p "$root/etc/mesosc/lib" "$root/var/log/upstart"
 cp "$1/log.sh" "$root/etc/mesosc/lib/" && cp "$1/script" "$1/wait" "$root/"
 head -c 53000000 /dev/zero >"$root${log}" && : >"$root${log}.1.gz"
-chmod 644 "$root${log}"* && chmod 755 "$root/logs"
+chmod 644 "$root${log}"*
 chroot "$root" ${shell} -e /script
-chroot "$root" sh -c 'stat -c "%a %n" /logs ${log}*; stat -c %s ${log}'`;
+chroot "$root" sh -c 'stat -c "%a %n" ${log}*; stat -c %s ${log}'`;
     const { stdout, stderr } = await runOverRoot(steps, folder);
-    expect([stderr, stdout]).toEqual(["", `750 /logs\n640 ${log}\n640 ${log}.1.gz\n640 ${log}.2.gz\n0\n`]);
+    expect([stderr, stdout]).toEqual(["", `640 ${log}\n640 ${log}.1.gz\n640 ${log}.2.gz\n0\n`]);
   });
 });
 

@@ -52,11 +52,11 @@ describe.skipIf(lacks("namespaces", "iproute2"))("the scripts of a service", () 
       "same",
       "guard 0",
       "0",
-      "guard.sh",
+      "start-guard.sh",
     ]);
   });
 
-  test.each(["lib/guard.sh", "mesos-slave.tar"])(
+  test.each(["lib/start-guard.sh", "mesos-slave.tar"])(
     "work, and need no restart, after an update that failed at %s",
     async (file) => {
       const steps = `printf '#!/bin/sh\\ncase $3 in *${file}) exit 1 ;; esac\\nexec /bin/mv "$@"\\n' >/usr/local/sbin/mv
@@ -78,16 +78,19 @@ rm /broken; agent same change 'c 1' >/dev/null; state same; guard`;
   });
 
   test("accept the library of another cluster's version, and keep it for that cluster", async () => {
-    const steps = `update; echo '# later' >>/etc/mesosc/lib/guard.sh; state same
-(cd /var/lib/mesosc && tar -C / -cf other.tar etc/mesosc/lib/guard.sh && tar -tf other.tar >other.files && echo 'd 2' >other.owner)
+    const steps = `update; echo '# later' >>/etc/mesosc/lib/start-guard.sh; state same
+(cd /var/lib/mesosc && tar -C / -cf other.tar etc/mesosc/lib/start-guard.sh && tar -tf other.tar >other.files && echo 'd 2' >other.owner)
 state same; agent same clashes 'c 1'; agent same stop 'c 1' mesos-slave; ls /etc/mesosc /etc/mesosc/lib | grep guard`;
-    expect(await linesOf(steps)).toEqual(["status 0", "changed drifted", "same", "guard.sh"]);
+    expect(await linesOf(steps)).toEqual(["status 0", "changed drifted", "same", "start-guard.sh"]);
   });
 
   test("block the start if the library is empty, truncated or missing", async () => {
     const damage = ["sed -i '/^find_directories$/,$d'", "truncate -s 0", "rm"];
-    const steps = damage.map((command) => `${command} /etc/mesosc/lib/guard.sh; guard`).join("\n");
-    const refusal = ["mesosc: not starting mesos-slave: /etc/mesosc/lib/guard.sh is missing or damaged.", "guard 1"];
+    const steps = damage.map((command) => `${command} /etc/mesosc/lib/start-guard.sh; guard`).join("\n");
+    const refusal = [
+      "mesosc: not starting mesos-slave: /etc/mesosc/lib/start-guard.sh is missing or damaged.",
+      "guard 1",
+    ];
     expect(await linesOf(`update\n${steps}`)).toEqual(["status 0", ...refusal, ...refusal, ...refusal]);
   });
 });

@@ -31,9 +31,9 @@ test("each stateful instance has its own guard", () => {
   });
 });
 
-test("a master with an in-memory registry has no guard", () => {
+test("a master with an in-memory registry has no data to guard", () => {
   const tree = generateNode(...checked("ensemble main on z1\nmasters on z1 { registry = in_memory }"));
-  expect(Object.keys(guarded(tree))).toEqual(["zookeeper"]);
+  expect(guarded(tree)).toHaveProperty("mesos-master", undefined);
 });
 
 test("`why` traces a directory in the guard to its setting", () => {

@@ -55,11 +55,9 @@ describe("an older systemd", () => {
   const before230 = [
     "-StartLimitIntervalSec=0",
     "+StartLimitInterval=0",
-    "-ExecStartPre=+/bin/mkdir -p -- /data",
-    "-ExecStartPre=+/bin/chown -- probe: /data",
+    "-ExecStartPre=+/bin/sh /etc/mesosc/probe-guard.sh",
     "+PermissionsStartOnly=true",
-    "+ExecStartPre=/bin/mkdir -p -- /data",
-    "+ExecStartPre=/bin/chown -- probe: /data",
+    "+ExecStartPre=/bin/sh /etc/mesosc/probe-guard.sh",
   ];
 
   it.each([
@@ -74,7 +72,7 @@ describe("an older systemd", () => {
 
   it("has the start limit in [Service], and needs no extra permissions for root", () => {
     expect(definition("systemd", "debian8", agent)).toContain(
-      "[Service]\nType=simple\nStartLimitInterval=0\nExecStartPre=/bin/mkdir -p -- /var/lib/mesos\nExecStart=",
+      "[Service]\nType=simple\nStartLimitInterval=0\nExecStartPre=/bin/sh /etc/mesosc/mesos-slave-guard.sh\nExecStart=",
     );
   });
 });
@@ -148,13 +146,15 @@ describe("a SysV script", () => {
         "+set +a",
       ],
     ],
-    [{ directories: ["/a", "/b"], workingDirectory: "/b" }, ["+mkdir -p -- /a /b", "+cd -- /b"]],
+    [
+      { directories: ["/a", "/b"], workingDirectory: "/b" },
+      ["+/bin/sh /etc/mesosc/probe-guard.sh || return", "+cd -- /b"],
+    ],
     [{ user: "zk" }, [...asUser, "+/usr/bin/probe --port=80"]],
     [
       { user: "zk", directories: ["/a", "/b"], workingDirectory: "/b" },
       [
-        "+mkdir -p -- /a /b",
-        "+chown -- zk: /a /b",
+        "+/bin/sh /etc/mesosc/probe-guard.sh || return",
         ...asUser,
         '+/bin/sh -c "cd -- \\"\\$0\\" && exec \\"\\$@\\"" /b \\',
         "+/usr/bin/probe --port=80",

@@ -20,5 +20,5 @@ masters on m
 agents on a { ${settings} }`);
   const files = [...generate(checked ?? expect.unreachable()).nodes()].flatMap((tree) => tree.files);
   const text = files.map((file) => (file.kind === "file" ? reveal(file.content) : "")).join("\n");
-  expect(/mkdir .* (\/sys\/fs\/cgroup\S*)/.exec(text)?.[1]).toBe(expected);
+  expect(/own_directory (\/sys\/fs\/cgroup\S*)/.exec(text)?.[1]).toBe(expected);
 });

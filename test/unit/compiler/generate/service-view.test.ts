@@ -10,8 +10,8 @@ const templates = [...targets.inits.values()].flatMap((init) => [...init.templat
 describe("the names of the view", () => {
   const read = new Set(templates.flatMap((template) => templateNames(template).map((name) => name.replace("[]", ""))));
 
-  it("are all used by a template", () => {
-    expect(serviceNames.filter((name) => !read.has(name))).toEqual([]);
+  it("are all used by a template, except two that the manual offers to custom ones", () => {
+    expect(serviceNames.filter((name) => !read.has(name))).toEqual(["directories", "logDirectories"]);
   });
 
   it("are the documented ones", () => {

@@ -54,7 +54,7 @@ test("the guard runs before the user's commands, and `[Install]` creates its lin
   const source = ensemble('ExecStartPre = "/bin/a"  WantedBy = [k.target, multi-user.target]  RequiredBy = b.service');
   expect(unitOf(source).filter((line) => line.includes("ExecStartPre"))).toMatchObject({
     0: expect.stringContaining("guard"),
-    4: "Service.ExecStartPre=/bin/a",
+    1: "Service.ExecStartPre=/bin/a",
   });
   const [tree] = generate(checked(source)).nodes();
   expect(tree?.files.flatMap(({ path }) => /[^/]+\.(?:wants|requires)/.exec(path)?.[0] ?? [])).toEqual([
