@@ -93,7 +93,9 @@ client operators at 10.75.0.254 { uses = [main] }
   it("comes back after a flush, also after a reboot, unless the operator has opened the ports", async () => {
     const tables = (): Promise<string> => shell("nft list tables");
     const comesBack = async (): Promise<void> => {
-      await expect.poll(() => mesosc("status --ssh").catch(() => "")).not.toBe("");
+      await expect
+        .poll(() => shell("bash -c 'exec 3<>/dev/tcp/127.0.0.1/2181; echo srvr >&3; cat <&3' 2>&1"))
+        .toContain("Mode");
       // The first flush is undone right before the watcher's pause, so the second leaves time to connect.
       await shell("nft -f /etc/nftables.conf");
       await expect.poll(tables, { timeout: 60_000, interval: 1000 }).toContain("mesosc-prod");
@@ -113,7 +115,7 @@ client operators at 10.75.0.254 { uses = [main] }
     await comesBack();
 
     await shell("rm /etc/mesosc/*.firewall-guard.sh; nft delete table inet mesosc-prod; sleep 25");
-    if (isSystemd) await shell("systemctl restart nftables");
+    if (isSystemd) await shell("systemctl restart nftables prod-firewall");
     expect(await tables()).not.toContain("mesosc-prod");
     await mesosc("apply --yes");
     expect(await tables()).toContain("mesosc-prod");
@@ -126,7 +128,7 @@ client operators at 10.75.0.254 { uses = [main] }
     await shell(damage);
     const output = await mesosc("status --ssh", false);
     await shell(repair);
-    expect(output).toMatch(new RegExp(`service-at-risk.*its firewall rules can't be loaded: .*${cause}`));
+    expect(output).toMatch(new RegExp(`zk1 is at risk[^]*its firewall rules can't be loaded: .*${cause}`));
   });
 
   it("keeps a rollout from stopping a daemon that couldn't start again", async () => {

@@ -53,7 +53,8 @@ function namesFor(cluster: string): Names {
     temporaryPath: temporaryRulesPath(name),
     scriptPath: firewallScriptPath(cluster),
     digestPath: `/run/mesosc-${name}.sha256`,
-    lockPath: `/run/mesosc-${name}.lock`,
+    // The guards of 0.12.0 hold NAME.lock while they call the script.
+    lockPath: `/run/mesosc-${name}.loading`,
     watchPath: `/run/mesosc-${name}.watch`,
   };
 }

@@ -11,7 +11,7 @@
 # Before each start, the service's start guard lists these directories in SERVICE.data, and later refuses to start if one of them
 # is empty.
 #: environment data_id
-#: reads data directories records service user
+#: reads data directories link records service user
 #: sets stamp
 
 # The start guard creates this file in each data directory, so that none is ever empty. The first one has the ID that all members
@@ -65,12 +65,25 @@ copy_into() {
 }
 
 # Other users get no access, even if $1 allows it: a parent may have protected $1, as /var/lib/zookeeper does in Debian's package.
-# The service's user can replace the new directory with a link, which `stat` doesn't follow.
 mkdir_like() (
   [ ! -d "$2" ] || return 0
-  mkdir -p "$2" && cd -P "$2" && [ "$(stat -c %d:%i .)" = "$(stat -c %d:%i "$2")" ] || return
-  chown --reference="$1" . && chmod --reference="$1" . && chmod o= .
+  mkdir -p "$2" && enter_to_give "$(stat -Lc %u "$1")" "$2" && chown --reference="$1" . && chmod --reference="$1" . && chmod o= .
 )
+
+# enter_to_give UID DIRECTORY. A link that the service's user could have made must lead into a directory that UID already owns.
+enter_to_give() {
+  enter_directory "$2"
+  case $? in 0) return ;; 3) ;; *) return 1 ;; esac
+  cd -P "$2" && [ "$(stat -c %u ..)" = "$1" ] && return
+  echo "$2 is behind the symbolic link $link, which another user could have made. Check its target, and give that to the service's user." >&2
+  return 1
+}
+
+# replace_data_file FILE COMMAND…: writes the command's output. The service's user could have left a link under either name.
+replace_data_file() {
+  local part=${1%/*}/.mesosc.part
+  rm -f "$part" && (set -C && "${@:2}" >"$part") && mv -fT "$part" "$1"
+}
 
 # move_aside DIRECTORY ASIDE FILE…
 move_aside() {
@@ -119,9 +132,11 @@ print_user() {
   printf '%s\n' "${user-}"
 }
 
-chown_data_dir() {
-  [ ! -d "$2" ] || chown -R -- "$user:$(id -g -- "$user")" "$2"
-}
+# Leaves a link alone, because the start guard takes over the data behind one.
+chown_data_dir() (
+  [ -d "$2" ] && [ ! -L "$2" ] || return 0
+  enter_to_give "$(id -u -- "$user")" "$2" && chown -R -- "$user:$(id -g -- "$user")" .
+)
 
 # Makes the service's user the owner of its data.
 chown_data() {
@@ -235,7 +250,7 @@ write_data_id() {
   local directory
   if [ -z "${data_id-}" ] || [ -z "$data" ]; then return 0; fi
   directory=$(first_data_dir "$directories")
-  [ ! -d "$directory" ] || write_atomically "$directory/$stamp" echo "$data_id"
+  [ ! -d "$directory" ] || replace_data_file "$directory/$stamp" echo "$data_id"
 }
 
 # Deletes the start guard's marker, so that the next start counts as a first one. The guard then writes a new marker.

@@ -66,22 +66,22 @@ begin_epoch() {
   find "$logs" -name 'log.*' -size -16c -delete || return
   # A leader finds the follower's position by file name. With this name, any later position leads to the fence, not to older logs.
   printf -v fence '%s/log.%x' "$logs" $(($(last_zxid "$snapshots"/snapshot.* "$logs"/log.*) + 1))
-  write_fence "$epoch" "$fence" || return
-  printf %s "$epoch" >"$snapshots/acceptedEpoch" && printf %s "$epoch" >"$snapshots/currentEpoch"
+  replace_data_file "$fence" print_padded_fence "$epoch" || return
+  replace_data_file "$snapshots/acceptedEpoch" printf %s "$epoch" && replace_data_file "$snapshots/currentEpoch" printf %s "$epoch"
 }
 
 # renew_fence EPOCH LOGS: the cluster file may have changed since the backup was unpacked. The fence is its last log.
 renew_fence() {
   local epoch=$1 logs=$2 fence
   printf -v fence '%s/log.%x' "$logs" "$(last_zxid "$logs"/log.*)"
-  [ -e "$fence" ] && write_fence "$epoch" "$fence" && flush "$fence"
+  [ -e "$fence" ] && replace_data_file "$fence" print_padded_fence "$epoch" && flush "$fence"
 }
 
-# write_fence EPOCH FILE
-write_fence() {
+# print_padded_fence EPOCH. Standard output must be a file.
+print_padded_fence() {
   # The file is padded, because a leader sends its snapshot instead of logs that are large in comparison. That also covers a
   # follower with an unrelated history, whose position is in the older logs. The size is what ZooKeeper preallocates itself.
-  print_fence "$1" >"$2" && truncate -s '>64M' "$2"
+  print_fence "$1" && truncate -s '>64M' /proc/self/fd/1
 }
 
 # print_fence EPOCH. A leader also keeps its last `commitLogCount` transactions in memory, so the fence has to displace all of them.

@@ -23,6 +23,7 @@ restore_stage() {
   refuse_later_epoch "$epoch"
   problem=$(check_targets "$snapshots" "$logs" 2>&1) || refuse_restore "The backup can't be unpacked on this host:" "$problem"
   problem=$(unpack_backup "$file" "$backup" "$snapshots" "$logs" 2>&1) || refuse_staging "$problem" "$snapshots" "$logs"
+  problem=$({ give_staged "$snapshots" && give_staged "$logs"; } 2>&1) || refuse_staging "$problem" "$snapshots" "$logs"
   require_loadable "$snapshots" "$logs"
   problem=$(complete_staged "$epoch" "$snapshots" "$logs" 2>&1) || refuse_staging "$problem" "$snapshots" "$logs"
   advance_to "$backup" "$epoch" staged
@@ -44,7 +45,6 @@ refuse_staging() {
 #   unknown   the restore continues, because the software may only be installed later, and there may be no other backup
 require_loadable() {
   local snapshots=$1 logs=$2 verdict reason
-  if id -u -- "${load_user-}" >/dev/null 2>&1 || [[ ${load_user-} =~ ^[0-9]+$ ]]; then chown -R -- "$load_user" "$snapshots$staged" "$logs$staged"; fi
   read -r verdict _ _ reason < <(load_verdict "$snapshots$staged" "$logs$staged" "$(staged_property zxid)")
   # Up to mesosc 0.11, an archive that only disagrees could get the verdict `no`, with this reason.
   if [[ $verdict == unknown && $(staged_property loadable) == no && $(staged_property load_problem) != "a digest shows that"* ]]; then
@@ -58,6 +58,13 @@ require_loadable() {
   remember_unloadable "$reason"
   refuse_restore "ZooKeeper can't load the backup: $reason."
 }
+
+# The load check runs as $load_user, which can be the ID of a container's user, and may not exist yet.
+give_staged() (
+  local id
+  id=$(id -u -- "${load_user-}" 2>/dev/null) || id=${load_user-}
+  [[ ! $id =~ ^[0-9]+$ ]] || { enter_to_give "$id" "$1$staged" && chown -R "$id" .; }
+)
 
 staged_property() {
   sed -n "s/^$1=//p" "$service.restore/archive/backup.properties"
@@ -110,7 +117,8 @@ complete_staged() {
     return 1
   fi
   begin_epoch "$epoch" "$snapshots$staged" "$logs$staged" || return
-  echo "$epoch" >"$snapshots$staged/$restored_mark" && echo "$epoch" >"$logs$staged/$restored_mark" || return
+  replace_data_file "$snapshots$staged/$restored_mark" echo "$epoch" && replace_data_file "$logs$staged/$restored_mark" echo "$epoch" ||
+    return
   flush "$snapshots$staged"/* "$logs$staged"/* "$snapshots$staged" "$logs$staged" "${snapshots%/*}" "${logs%/*}"
 }
 

@@ -272,7 +272,7 @@ deploy_planned_files() {
 swap_data() {
   local epoch=$1 snapshots=$2 logs=$3 suffix path
   # The restored data gets the ID that all members share, and its last log (the fence) gets the current list of servers.
-  [ -z "${data_id-}" ] || [ ! -d "$snapshots$staged" ] || echo "$data_id" >"$snapshots$staged/$stamp" || return
+  [ -z "${data_id-}" ] || [ ! -d "$snapshots$staged" ] || replace_data_file "$snapshots$staged/$stamp" echo "$data_id" || return
   [ ! -d "$logs$staged" ] || renew_fence "$epoch" "$logs$staged" || return
   # On a new host, the start guard creates the user, and takes over the data.
   if id -u -- "$user" >/dev/null 2>&1; then chown_data_dir "" "$snapshots$staged" && chown_data_dir "" "$logs$staged" || return; fi

@@ -37,8 +37,8 @@ give_to_user() {
 create_data_directory() {
   if is_redirected "$1"; then
     # shellcheck disable=SC2016 # the second shell expands it
-    as_user /bin/sh -c 'mkdir -p -m 750 -- "$1" && { [ -e "$1/$2" ] || true >"$1/$2"; }' sh "$1" "$stamp" 2>/dev/null ||
-      { link_advice && return 1; }
+    as_user /bin/sh -c 'mkdir -p -m 750 -- "$1" && set -C && { [ -e "$1/$2" ] || [ -L "$1/$2" ] || true >"$1/$2"; }' \
+      sh "$1" "$stamp" 2>/dev/null || { link_advice && return 1; }
   else
     # Only the data is private, and an existing directory keeps its mode.
     (enter "${1%/*}" create && umask 027 && enter "$1" create) && enter "$1" || return

@@ -23,14 +23,17 @@ enter_directory() {
       # Another service may be creating the same directory.
       [ -z "${2-}" ] || [ -e "$entry" ] || mkdir "$entry" || [ -d "$entry" ] || return 1
       cd -P "$entry" || return 1
-      [ "$PWD" = "$link" ] || [ "$entry" = ./.. ] || return 3
+      # Bash computes $PWD before it changes the directory, so another program has to read it.
+      [ "$(env pwd -P)" = "$link" ] || [ "$entry" = ./.. ] || return 3
     fi
   done
 }
 
 # Succeeds if only root can have made or replaced the link $1 in the current directory.
 is_protected() {
-  [ "$(stat -c %u .)$(stat -c %u "$1")" = 00 ] && { [ "${user:-root}" = root ] || is_denied -w "$PWD"; }
+  [ "$(stat -c %u .)$(stat -c %u "$1")" = 00 ] || return
+  # The user may not exist yet.
+  [ "$(id -u -- "${user-}" 2>/dev/null || echo 0)" = 0 ] || is_denied -w "$PWD"
 }
 
 # is_denied -x|-w PATH. Succeeds only if the test ran as the user, and failed.

@@ -54,6 +54,13 @@ sh /etc/mesosc/a-firewall.sh verify && echo verified`,
       "mesosc: loaded the table mesosc-a verified",
     ],
     [
+      "notices a flush that happened during a load",
+      `printf '#!/bin/sh\\n/usr/sbin/nft "$@" || exit; [ "$1" != -f ] || /usr/sbin/nft flush ruleset\\n' >/usr/local/sbin/nft
+chmod +x /usr/local/sbin/nft; /etc/mesosc/a-firewall.sh load 2>/dev/null; rm /usr/local/sbin/nft
+sh /etc/mesosc/zookeeper.firewall-guard.sh >/dev/null; nft list tables`,
+      "table inet mesosc-a",
+    ],
+    [
       "has a flushed table restored in the background, until an operator deletes it",
       `checked() { : >/checks; until [ $(wc -l </checks) -ge 2 ]; do /bin/sleep 0.05; done; nft list tables; }
 nft flush ruleset; checked; rm /etc/mesosc/*.firewall-guard.sh; nft delete table inet mesosc-a; checked; echo open
