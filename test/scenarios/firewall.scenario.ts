@@ -110,13 +110,14 @@ scenario(
   { hosts: 4, baseline: false, prepare: deployWithOldRelease, needs: ["git"] },
   async (run) => {
     const { servers, hosts } = run;
-    const cli = `/opt/zookeeper/bin/zkCli.sh -server ${servers.map(({ address }) => address).join()}`;
-    const hasSession = async (): Promise<boolean> =>
-      (await shell(hosts.z1, `${cli} stat /session 2>&1 || true`)).includes("ephemeralOwner");
+    const cli = "/opt/zookeeper/bin/zkCli.sh -server";
+    const all = servers.map(({ address }) => address).join();
+    // The servers aren't clients of each other.
+    const session = (): Promise<string> => shell(hosts.z1, `${cli} 127.0.0.1 stat /session 2>&1 || true`);
     const starts = (): Promise<string[]> =>
       Promise.all(servers.map((host) => shell(host, "journalctl -u zookeeper -o cat | grep -c '^Starting zookeeper'")));
-    await shell(hosts.z4, `systemd-run sh -c '{ echo create -e /session; sleep 3600; } | ${cli}'`);
-    await waitFor("the session", hasSession);
+    await shell(hosts.z4, `systemd-run sh -c '{ echo create -e /session; sleep 3600; } | ${cli} ${all}'`);
+    await waitFor("the session", async () => (await session()).includes("ephemeralOwner"));
     const before = await starts();
 
     await assertFinishes(run, withClient);
@@ -125,11 +126,11 @@ scenario(
       before.map((count) => Number(count) + 1),
     );
     await assertInSync(run);
-    assert.isTrue(await hasSession());
+    assert.include(await session(), "ephemeralOwner");
 
     assertFailed(await run.checkout.rollOut(three));
     await assertFinishes(run, three, `--set ignore_preflight=connected:${addresses.z4}`);
-    await waitFor("the end of the session", async () => !(await hasSession()));
+    await waitFor("the end of the session", async () => (await session()).includes("Node does not exist"));
   },
 );
 
