@@ -2,9 +2,8 @@
 //
 // The keys of `failures` are outcomes of the host's test, and `{detail}` is what the host has found.
 import { addressMissing, nameUnresolved } from "./codes.ts";
-import { settingOf, type Cluster, type Member, type Node } from "../../compiler/model/cluster.ts";
-import { listenAddress, withoutBrackets } from "../../compiler/model/network/listen-addresses.ts";
-import { healthOf } from "../../compiler/model/health.ts";
+import { type Cluster, type Member, type Node } from "../../compiler/model/cluster.ts";
+import { listenAddress, listenSetting, withoutBrackets } from "../../compiler/model/network/listen-addresses.ts";
 import { isLoopback, isWildcard } from "../../compiler/model/network/loopback.ts";
 import { settingSpan } from "../../compiler/model/spans.ts";
 import type { Span } from "../../compiler/text/source.ts";
@@ -59,7 +58,7 @@ function boundAddresses(context: ServiceContext): readonly OwnAddress[] {
   const isBound = peerHost !== undefined && (isName(peerHost) || !listensOnAllAddresses(member));
   const hosts = [isBound ? peerHost : undefined, listenAddress(member), libprocessAddress(context)];
   // For any address other than the node's, a finding points at the option that binds the service, such as `clientPortAddress`.
-  const written = settingSpan(settingOf(member, healthOf(member)?.address ?? ""), role);
+  const written = settingSpan(listenSetting(member), role);
   return [
     ...new Set(hosts.flatMap((host) => (host === undefined || isWildcard(host) ? [] : withoutBrackets(host)))),
   ].map((host) => ({

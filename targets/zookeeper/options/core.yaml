@@ -37,9 +37,6 @@ options:
     requires:
       - option: secureClientPort
         when: { is: ["0"] }
-    conflicts:
-      - option: clientPortAddress
-        when: { is: ["0"] }
     notes:
       - until: 3.4.14
         text: The server does not start without it.
@@ -73,6 +70,11 @@ options:
     type: host
     default:
       - { value: null, words: all addresses }
+    fatal:
+      - when: { option: clientPort, is: "0", stated: true }
+        why: prevents the server from starting, because its plaintext port is closed
+        help: remove it, or set `clientPort = 2181` to open that port
+        sources: ["apache/zookeeper: QuorumPeerConfig.java (parseProperties)"]
     outside:
       - text: >-
           update clients to use the addresses that `mesosc client-config` prints: the server doesn't listen on any other

@@ -26,6 +26,7 @@ const addresses: readonly { readonly key: string; readonly portKey?: string }[] 
   { key: "ip6" },
   { key: "advertise_ip", portKey: "advertise_port" },
   { key: "clientPortAddress" },
+  { key: "secureClientPortAddress" },
 ];
 
 type NodeWithAddress = Node & { readonly address: Address };

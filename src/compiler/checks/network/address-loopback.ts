@@ -12,12 +12,18 @@ import { isWrittenIn } from "../../model/option-relations.ts";
 import { existingFilesAt, spellName } from "../../diagnostics/spell.ts";
 
 /** Options that hold or determine the address that other services connect to. */
-const advertisedOptions = ["ip", "advertise_ip", "hostname", "clientPortAddress"];
+const advertisedOptions = ["ip", "advertise_ip", "hostname", "clientPortAddress", "secureClientPortAddress"];
 /** Address options of services that forward requests to their leader. */
 const forwardingOptions = ["http_address", "https_address"];
 const environment = new Set(["LIBPROCESS_IP", "LIBPROCESS_ADVERTISE_IP"]);
 /** Listen addresses. If one is 0.0.0.0, the daemon advertises a different address. */
-const listenOptions = new Set(["ip", "clientPortAddress", "LIBPROCESS_IP", ...forwardingOptions]);
+const listenOptions = new Set([
+  "ip",
+  "clientPortAddress",
+  "secureClientPortAddress",
+  "LIBPROCESS_IP",
+  ...forwardingOptions,
+]);
 
 export default declareCheck({
   code: "address-loopback",

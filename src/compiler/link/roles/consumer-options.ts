@@ -3,6 +3,7 @@ import { formatList } from "../../diagnostics/wording.ts";
 import type { Client } from "../../model/clients/client.ts";
 import { featureOf, type Cluster, type EnsembleServer, type Member, type Origin } from "../../model/cluster.ts";
 import { effectiveValue, numericValue, optionOf, wordsOf } from "../../model/member-settings.ts";
+import { isWritten } from "../../model/spans.ts";
 import { clientsOf, plaintextUses, type PlaintextUse } from "../../model/tls/plaintext-port.ts";
 import { makeSetting } from "../values/read-setting.ts";
 import { valueFor } from "./derive.ts";
@@ -33,16 +34,28 @@ export function deriveConsumerOptions(cluster: Cluster): void {
 function withClientPort(member: Member, uses: readonly PlaintextUse[]): Member {
   const [tls, port] = [featureOf(member, "tls"), member.settings.get("clientPort")];
   if (tls === undefined || port === undefined || !member.settings.has("secureClientPort")) return member;
-  if (isExplicit(member, "clientPort")) return member;
+  if (isExplicit(member, "clientPort")) return port.text === "0" ? withAddressOnTlsPort(member) : member;
   if (uses.length === 0) {
     const how = "no plaintext port: with `tls = true`, nothing in the cluster file requires one";
-    // A loopback node has a derived `clientPortAddress`, and ZooKeeper doesn't start with the address of a closed port.
-    const settings = new Map(member.settings);
-    settings.delete("clientPortAddress");
-    return withOption({ ...member, settings }, "clientPort", "0", { kind: "derived", how, from: [tls.span] });
+    return withOption(withAddressOnTlsPort(member), "clientPort", "0", { kind: "derived", how, from: [tls.span] });
   }
   const how = `a plaintext port for ${formatList(uses.map(({ title }) => title))}`;
   return withOption(member, "clientPort", port.text, { kind: "derived", how, from: uses.map(({ span }) => span) });
+}
+
+/**
+ * ZooKeeper doesn't start with the address of a closed port, so `clientPortAddress` becomes `secureClientPortAddress`. If the
+ * cluster file gives the two ports different addresses, both stay, and `setting-fatal` asks for a `clientPort`.
+ */
+function withAddressOnTlsPort(member: Member): Member {
+  const [plain, secure] = [member.settings.get("clientPortAddress"), member.settings.get("secureClientPortAddress")];
+  if (plain === undefined || (isWritten(plain) && plain.text !== secure?.text)) return member;
+  const settings = new Map(member.settings);
+  settings.delete("clientPortAddress");
+  // The checks of an address point to the line that has it.
+  if (secure !== undefined && secure.keySpan === undefined && isWritten(plain))
+    settings.set("secureClientPortAddress", { ...plain, option: secure.option });
+  return { ...member, settings };
 }
 
 /** Adds the items that a client's product requires in a list, such as four-letter words. */

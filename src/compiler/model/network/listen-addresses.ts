@@ -1,5 +1,5 @@
 // The addresses that a service listens on.
-import { settingOf, type Member } from "../cluster.ts";
+import { settingOf, type Member, type Setting } from "../cluster.ts";
 import { healthOf } from "../health.ts";
 import { isWildcard } from "./loopback.ts";
 
@@ -9,6 +9,12 @@ export function withoutBrackets(host: string): string {
 
 /** The address of the member's main port, unless it listens on all addresses. */
 export function listenAddress(member: Member): string | undefined {
-  const text = settingOf(member, healthOf(member)?.address ?? "")?.text;
+  const text = listenSetting(member)?.text;
   return text === undefined || isWildcard(text) ? undefined : text;
+}
+
+/** The main port of a server without a plaintext port is its TLS port. */
+export function listenSetting(member: Member): Setting | undefined {
+  const isClosed = settingOf(member, "clientPort")?.text === "0";
+  return settingOf(member, isClosed ? "secureClientPortAddress" : (healthOf(member)?.address ?? ""));
 }

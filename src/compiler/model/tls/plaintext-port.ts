@@ -42,11 +42,11 @@ function mayUse(role: Role, ensemble: Ensemble, cluster: Cluster): boolean {
   return zkUses(role).some(({ servers }) => servers?.some(({ host, port }) => own.has(`${canonical(host)}:${port}`)));
 }
 
+/** The settings that have no meaning without the plaintext port. `clientPortAddress` applies to the TLS port too. */
 function settingUses({ members, servers }: Ensemble): readonly PlaintextUse[] {
   const spanOf = (key: string): Span | undefined =>
     members.map(({ settings }) => settings.get(key)).find((setting) => setting && setting.text !== "false")?.keySpan;
   const spans = {
-    clientPortAddress: spanOf("clientPortAddress"),
     "client.portUnification": spanOf("client.portUnification"),
     advertiseClientPort: servers.find(({ advertised }) => advertised !== undefined)?.advertised?.span,
   };

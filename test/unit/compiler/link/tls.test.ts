@@ -4,6 +4,8 @@ import { exampleIssuedFiles } from "../../../../src/compiler/checks/tls/example-
 import { requiredCertificates } from "../../../../src/compiler/model/tls/certificates.ts";
 import type { CheckedCluster, Cluster } from "../../../../src/compiler/model/cluster.ts";
 import { linkedBuiltinTargets } from "../../../../src/compiler/workspace/workspace.ts";
+import { recordOf } from "../../../../src/compiler/record/record-of.ts";
+import { compare } from "../../../../src/readers/records/compare.ts";
 import { analysisOf, type Given } from "../../../helpers/analyze.ts";
 import { help } from "../../../helpers/findings.ts";
 import { importAgain } from "../../../helpers/import-again.ts";
@@ -51,6 +53,12 @@ test.each([
   ["clientPort = 2182", "", "clientPort", "2182"],
   ["secureClientPort = unset", "", "clientPort", "2181"],
   ['clientPortAddress = "${node.address}"', "", "secureClientPortAddress", "10.0.0.1"],
+  ['clientPortAddress = "${node.address}"', "", "clientPort", "0"],
+  ['clientPortAddress = "${node.address}"', "", "clientPortAddress", undefined],
+  ['clientPortAddress = "${node.address}"  clientPort = 0', "", "clientPortAddress", undefined],
+  ['clientPortAddress = "${node.address}"  clientPort = 2181', "", "clientPort", "2181"],
+  ['clientPortAddress = "${node.address}"  clientPort = 2181', "", "clientPortAddress", "10.0.0.1"],
+  ['clientPortAddress = "${node.address}"', "masters on m*", "clientPortAddress", "10.0.0.1"],
   ["sslQuorum = false", "", "sslQuorum", "false"],
   ["jvm { version = 8 }", "", "ssl.enabledProtocols", "TLSv1.2"],
   ["jvm { version = 8 }", "", "ssl.ciphersuites", undefined],
@@ -60,6 +68,27 @@ test.each([
 ])("with { %s } and `%s`, %s is %s", (settings, others, key, value) => {
   const { cluster } = analyzed(ensemble(settings) + others);
   expect(cluster.ensembles[0]?.members[0]?.settings.get(key)?.text).toBe(value);
+});
+
+test.each([
+  ['clientPortAddress = "${node.address}"', []],
+  ['clientPortAddress = "${node.address}"  secureClientPortAddress = "${node.address}"', []],
+  ['clientPortAddress = "${node.address}"  secureClientPortAddress = 0.0.0.0', ["setting-fatal"]],
+  ['clientPortAddress = "${node.address}"  secureClientPortAddress = 0.0.0.0  clientPort = 2181', []],
+  ["clientPortAddress = 10.0.0.1", ["address-duplicate"]],
+  ["clientPortAddress = 127.0.0.1", ["address-loopback"]],
+])("the listen address in { %s } has the problems %j", (settings, problems) => {
+  expect([...new Set(analyzed(ensemble(settings)).problems)]).toEqual(problems);
+});
+
+test("the plan shows that a plaintext port closes, if only the listen address had kept it", () => {
+  const bound = 'clientPortAddress = "${node.address}"';
+  const record = (settings: string) => recordOf(analyzed(ensemble(settings)).cluster);
+  const [change] = compare(record(`${bound}  clientPort = 2181`), record(bound), targets).services;
+  expect(change?.changes.map(({ name, after }) => [name, after])).toEqual([
+    ["clientPort", undefined],
+    ["clientPortAddress", undefined],
+  ]);
 });
 
 test("certificates have every name of their node, and only TLS clients get one", () => {
