@@ -44,7 +44,7 @@ agents on r* {
   attributes { rack = "\${node.rack}" }
 }
 
-framework marathon on master[1..2]
+framework marathon on master[1..2] { mesos_user = nobody }
 `;
 }
 
@@ -211,7 +211,7 @@ masters on master[1..5] {
   log_dir  = "/var/log/mesos"
 }
 
-framework marathon on master[1..3]
+framework marathon on master[1..3] { mesos_user = nobody }
 `;
   const numbers = Array.from({ length: racks }, (_, index) => index + 1);
   return {

@@ -193,6 +193,7 @@ derived:
     needsCredentials: without them, libmesos creates the masters' path with an open ACL if it is missing
   zk: own-zk
   hostname: node-address
+  # No default: mesosc assumes this value, which earlier releases deployed, until the cluster file sets the option.
   mesos_user: { value: root, since: 1.5.0 }
 statePaths: [zk]
 

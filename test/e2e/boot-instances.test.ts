@@ -37,12 +37,13 @@ ensemble kafka on n1 {
 masters on n1 { zk = main/mesos  service { restart_delay = 1s } }
 agents qa      on n[1..2] { attributes { env = qa } }
 agents preprod on n[1..2] { attributes { env = preprod }  port = 5052 }
-framework marathon          on n[1..2] { zk = main/marathon  service { restart_delay = 1s } }
+framework marathon          on n[1..2] { zk = main/marathon  service { restart_delay = 1s }  mesos_user = root }
 framework marathon as batch on n[1..2] {
   zk             = main/batch
   http_port      = 8081
   framework_name = batch
   service { restart_delay = 1s }
+  mesos_user = root
 }
 `;
 

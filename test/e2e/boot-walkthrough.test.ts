@@ -42,7 +42,7 @@ function walkthrough(): string {
     [`prefix = "/opt/zookeeper-3.4.6" }`, `prefix = "/opt/zookeeper-3.4.6"  tickTime = 1000  jvm { heap = 128MB } }`],
     ["masters on master[1..3] {", `masters on master[1..3] {\n  zk_session_timeout = 6s  ${quick}`],
     ["agents on slave[1..3] {", `agents on slave[1..3] {\n  ${quick}`],
-    ["marathon on master[1..2]", `marathon on master[1..2] { zk_session_timeout = 6s  ${quick} }`],
+    ["mesos_user = root", `mesos_user = root  zk_session_timeout = 6s  ${quick}`],
     ["http_port = 4400", `http_port = 4400  zk_timeout = 6s  ${quick}`],
   ] as const;
   const text = readFileSync(join(import.meta.dirname, "../../fixtures/walkthrough/cluster.mesos"), "utf8");

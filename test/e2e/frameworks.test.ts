@@ -36,7 +36,7 @@ agents on ${on} {
   resources { cpus = 1  mem = 1GB }
   ${agents}
 }
-framework marathon on m[1..2] { ${marathon} }
+framework marathon on m[1..2] { ${marathon}  ${marathon.includes("mesos_user") ? "" : "mesos_user = root"} }
 `;
 
 /** Scripts that break requirements. They leave the running services alone, and `undoFaults` reverts them. */

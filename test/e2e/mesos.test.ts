@@ -31,8 +31,8 @@ ensemble main on z* { # mesosc: allow ensemble-single it grows
 }
 masters on z* { service { restart_delay = 1s } }
 agents on z1 { gc_delay = 2d }
-framework marathon on ${marathon}
-framework chronos on z1 { zk_path = /chronos }
+framework marathon on ${marathon} { mesos_user = root }
+framework chronos on z1 { zk_path = /chronos  chronos.user = root }
 `;
 
 /** Marathon's package creates its user from 1.5.0. */
@@ -76,7 +76,7 @@ describe.skipIf(lacks(...rollouts, "sudo"))("as a sudo user behind a jump host, 
     const harmful = cluster("node z[1..4] at 10.79.0.[1..4]")
       .replace("main on z*", "main on z4")
       .replace("masters on z*", "masters on z[1..3]")
-      .replace("zk_path = /chronos", "zk_path = /chronos  chronos.user = web");
+      .replace("chronos.user = root", "chronos.user = web");
     const output = await e2e.fail(harmful);
     expect(output).toContain("none of the 3 voters that have the data would remain");
     expect(output).toContain("z1: framework chronos runs tasks as web, a user that doesn't exist");

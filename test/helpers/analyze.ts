@@ -1,5 +1,6 @@
 // Analyzes in-memory cluster files the same way as the command line analyzes files on disk.
 import type { Diagnostic, ExampleContext } from "../../src/compiler/diagnostics/code.ts";
+import { applyFix } from "../../src/compiler/diagnostics/fixes.ts";
 import type { FindFiles, FoundFile } from "../../src/compiler/link/includes.ts";
 import { readPem } from "../../src/support/pem.ts";
 import { comparingWith } from "../../src/operations/plan/verdict.ts";
@@ -61,8 +62,26 @@ export function diagnosticsOf(files: Files, given: Given = {}): readonly Diagnos
   return analysisOf(files, given).diagnostics;
 }
 
+/** A test that may omit `os` may also omit the user of a framework's tasks, which is then written into its text. */
 export function analysisOf(files: Files, given: Given = {}): Analysis {
   const texts = typeof files === "string" ? { "cluster.mesos": files } : files;
+  const analysis = analyzeTexts(texts, given);
+  if ((given.settings ?? defaultSettings).severities.get("os-assumed") !== "off") return analysis;
+  const edits = analysis.diagnostics.flatMap(({ code, fix, span }) => {
+    const setting = code.code === "default-unsafe" ? /`(.* = root)`/.exec(fix?.title ?? "")?.[1] : undefined;
+    const syntax = setting && analysis.cluster?.roles.find((role) => role.span === span)?.syntax;
+    if (!syntax) return [];
+    // At the end of the declaration, the setting moves nothing that a test points to.
+    const end = syntax.block === undefined ? syntax.span.end : syntax.block.span.end - 1;
+    const text = syntax.block === undefined ? ` { ${setting} }` : ` ${setting} `;
+    return { span: { source: syntax.span.source, start: end, end }, text };
+  });
+  if (edits.length === 0) return analysis;
+  const stated = [...applyFix({ title: "", edits })].map(([{ name }, text]) => [name, text] as const);
+  return analyzeTexts({ ...texts, ...Object.fromEntries(stated) }, given);
+}
+
+function analyzeTexts(texts: Readonly<Record<string, string>>, given: Given): Analysis {
   const found = Object.entries(texts).map(([name, text]): FoundFile => ({
     identity: name,
     source: { uri: name, name, text },

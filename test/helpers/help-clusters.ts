@@ -22,7 +22,7 @@ function agents(settings: string): Texts {
 
 function chronos(settings: string): Texts {
   return file(`cluster c { versions { chronos = 2.5.1  mesos = 0.28.3 } }\n${mesos}masters on m*
-framework chronos on m1, m2 { ${settings}  zk_path = /chronos }`);
+framework chronos on m1, m2 { ${settings}  zk_path = /chronos  chronos.user = root }`);
 }
 
 function domains(ofMasters: string, ofAgents: string): string {
@@ -49,10 +49,10 @@ export const changedHelpClusters: readonly CorpusEntry[] = [
 
 export const helpClusters: Readonly<Record<string, Texts>> = {
   "the default Marathon with Mesos 0.23": file(
-    `cluster c { versions { mesos = 0.23.0 } }\n${mesos}masters on m*\nframework marathon on m1, m2`,
+    `cluster c { versions { mesos = 0.23.0 } }\n${mesos}masters on m*\nframework marathon on m1, m2 { mesos_user = root }`,
   ),
   "TLS for a Marathon that is too old": file(
-    `cluster c { versions { marathon = 0.8.2 } }\nnode m[1..3] at 10.0.0.[1..3]\nensemble main on m*\nframework marathon on m1, m2 { tls = true  master = "zk://10.9.0.1:2181/mesos" }`,
+    `cluster c { versions { marathon = 0.8.2 } }\nnode m[1..3] at 10.0.0.[1..3]\nensemble main on m*\nframework marathon on m1, m2 { tls = true  master = "zk://10.9.0.1:2181/mesos"  mesos_user = root }`,
   ),
   "a TLS client of ZooKeeper 3.4": ensemble(
     "",
@@ -73,7 +73,7 @@ export const helpClusters: Readonly<Record<string, Texts>> = {
 }`),
   "a ZooKeeper that the system packages": file(`cluster c { os = ubuntu24.04  versions { mesos = 1.11.0 } }
 ${mesos}masters on m*
-framework marathon on m1, m2`),
+framework marathon on m1, m2 { mesos_user = root }`),
   "a firewall for host names": file(`cluster c
 node z[1..3] at "z[1..3].example.com"
 ensemble main on z* { tls = true }
@@ -107,7 +107,7 @@ ensemble main on z* { observers = z5 }`),
   "GPUs without isolators": agents("isolation = [gpu/nvidia]"),
   "a principal without a secret or credentials": file(`cluster c { versions { marathon = 0.15.7  mesos = 0.28.3 } }
 ${mesos}masters on m*
-framework marathon on m1, m2 { mesos_authentication_principal = p }`),
+framework marathon on m1, m2 { mesos_authentication_principal = p  mesos_user = root }`),
   "a user that the ensemble lacks": ensemble("", "client ops { uses = [main]  user = ops }"),
   "a user that isn't among the ensemble's": ensemble(
     'users { app = secret("env:PASSWORD") }',

@@ -1,5 +1,6 @@
 // The init systems and platforms that mesosc supports, and a small service to try on them.
 import { listOf, type Condition } from "../../src/compiler/catalog/condition.ts";
+import { optionKey } from "../../src/compiler/link/values/language-settings.ts";
 import { linkedBuiltinTargets } from "../../src/compiler/workspace/workspace.ts";
 import type { DaemonTarget, FileFacts, InitTarget, Platform } from "../../src/compiler/targets/target.ts";
 import type { Service } from "../../src/compiler/generate/tree.ts";
@@ -81,14 +82,19 @@ export function platformsWith(init: string): readonly string[] {
 }
 
 /** Sets the options that have no safe default, unless `block` does. Skips those that only another setting requires. */
-export function requiredSettings({ options }: DaemonTarget, block = ""): string {
+export function requiredSettings(target: DaemonTarget, block = ""): string {
+  const { options, contracts } = target;
   const holdsByDefault = ({ option, is }: Condition): boolean =>
-    option === undefined || (is !== undefined && String(options.get(option)?.default?.[0]?.value) === is);
+    option === undefined ||
+    option === contracts.registration?.user ||
+    (is !== undefined && String(options.get(option)?.default?.[0]?.value) === is);
   return [...options.values()]
     .flatMap(({ name, unsafeDefault }) =>
-      unsafeDefault === undefined || !listOf(unsafeDefault.when).every(holdsByDefault) || block.includes(`${name} =`)
+      unsafeDefault === undefined ||
+      !listOf(unsafeDefault.when).every(holdsByDefault) ||
+      block.includes(`${optionKey(target, name)} =`)
         ? []
-        : [`${name} = ${unsafeDefault.keep}`],
+        : [`${optionKey(target, name)} = ${unsafeDefault.keep}`],
     )
     .join("  ");
 }

@@ -57,6 +57,12 @@ export const exceptions: readonly Exception[] = [
     announcement: "`sync-undecided`",
   },
   {
+    rule: "strict",
+    findings: [/^default-unsafe::.* has to set `(mesos_user|chronos\.user|FRAMEWORK_USER)`/],
+    reason: "Without these options, tasks run as root.",
+    announcement: "`default-unsafe`",
+  },
+  {
     rule: "restarts",
     versions: [...before05, ...since05],
     findings: [/^zookeeper: (snapshotSizeFactor|forceSnapshotSync)$/, /^mesos-(master|slave): log_dir$/],

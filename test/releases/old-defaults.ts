@@ -1,5 +1,6 @@
-// Follows the changelog's upgrade step for keeping the defaults of 0.11.0, so that a plan shows only other differences.
-import { readFileSync, writeFileSync } from "node:fs";
+// Follows the changelog's upgrade steps for keeping the defaults of earlier releases, so that a plan shows only other differences.
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { compareVersions } from "../../src/compiler/catalog/version.ts";
 import type { PlanJson } from "../../src/operations/plan/output/plan-json.ts";
 
@@ -30,6 +31,18 @@ export function keepOldDefaults(clusterFile: string, version: string): void {
     },
   );
   writeFileSync(clusterFile, text);
+}
+
+/** Until 0.12.0, Marathon's tasks ran as root by default. */
+export function stateTaskUsers(project: string): void {
+  for (const file of ["cluster.mesos", "secrets.mesos", "imported/cluster.mesos"].map((name) => join(project, name))) {
+    const source = existsSync(file) ? readFileSync(file, "utf8") : undefined;
+    if (source === undefined || source.includes("mesos_user")) continue;
+    const text = source.replace(/^framework marathon on \S+( \{)?/m, (head, brace?: string) =>
+      brace === undefined ? `${head} { mesos_user = root }` : `${head} mesos_user = root `,
+    );
+    writeFileSync(file, text);
+  }
 }
 
 /** The names of the settings that a plan changes. The files of every service change in any case, because of their headers. */

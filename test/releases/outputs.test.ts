@@ -216,3 +216,14 @@ test("`forceSnapshotSync = true` keeps every setting of a cluster that 0.12.0 de
   writeFileSync(path, readFileSync(path, "utf8").replace(/^ensemble .*/m, "$& { forceSnapshotSync = true }"));
   expect(changedSettings((await call(plan)).results)).toEqual([]);
 });
+
+test("`mesos_user = root` keeps every setting of a Marathon that 0.12.0 deployed without it", async () => {
+  const { folder, call } = unpacked("0.12.0", "cluster-tree");
+  const plan = await call(["plan", "cluster.mesos", "--from", "cluster-tree", "--format", "json"]);
+  const { changes } = JSON.parse(plan.results) as PlanJson;
+  expect(changes.filter(({ service }) => service === "marathon").flatMap(({ differences }) => differences)).toEqual([]);
+  const path = join(folder, "cluster.mesos");
+  writeFileSync(path, readFileSync(path, "utf8").replace(" { mesos_user = root }", ""));
+  expect((await call(["check", "cluster.mesos"])).results).toMatch(/^error\[default-unsafe\].*`mesos_user`/m);
+  expect(await call(["ports", "cluster.mesos"])).toMatchObject({ exitCode: 0 });
+});

@@ -20,7 +20,7 @@ node a[1..2] at ${network}.[4..5]
 ensemble main on m* { ${installations.tarball}  jvm { heap = 64MB }  environment { ${labVariable} } }
 masters on m*
 agents on a* { launcher = posix  resources { cpus = 2  mem = 1GB  disk = 1GB } }
-framework marathon on m1 { user = root  jvm { heap = 256MB } }
+framework marathon on m1 { user = root  jvm { heap = 256MB }  mesos_user = root }
 `;
 
 const install = (folder: string, names: readonly string[]) => installPackages(folder, names, versions);

@@ -87,7 +87,7 @@ node z1 at ${addresses.z1}
 ensemble main on z1 { jvm { heap = 64MB } }
 masters on z1 { service { restart_delay = 2s } }
 agents on z1 { launcher = posix  service { restart_delay = 2s }  ${agents} }
-framework marathon on z1 { jvm { heap = 256MB }  environment { JAVA_HOME = "${java8Home}" } }
+framework marathon on z1 { jvm { heap = 256MB }  environment { JAVA_HOME = "${java8Home}" }  mesos_user = root }
 `;
 
 // Apache's Linux launcher would create cgroups on the test host itself.

@@ -86,7 +86,7 @@ node dev at 127.0.0.1
 ensemble main on dev
 masters on dev
 agents on dev { ${launcher}  work_dir = "/var/lib/mesos-agent" }
-framework marathon on dev
+framework marathon on dev { mesos_user = root }
 `;
 
 // The simulators have no executors and no pods.

@@ -69,6 +69,7 @@ mesosScenario("a second Marathon replaces Chronos", { isFinal: true }, async (sh
   framework_name = batch
   jvm { heap = 256MB  home = "${java8Home}" }
   software { command = "test -x ${java8Home}/bin/java" }
+  mesos_user = root
 }`;
   const source = clusterFile(cluster.deployed)
     .replace(/framework chronos[^]*/, batch)

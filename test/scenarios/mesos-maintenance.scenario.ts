@@ -31,7 +31,7 @@ ${nodeRange("1..3")}
 ensemble main on z1 { jvm { heap = 64MB } }
 masters on z1
 agents on z[2..3] { launcher = posix  resources { cpus = 2  mem = 1GB  disk = 1GB } }
-framework marathon on z1 { jvm { heap = 256MB }  environment { JAVA_HOME = "${java8Home}" } }
+framework marathon on z1 { jvm { heap = 256MB }  environment { JAVA_HOME = "${java8Home}" }  mesos_user = root }
 `;
   assertSucceeded(await environment.checkout.rollOut(source, defaultTimeout, { deadline: 900 }));
   await leadingMarathon(environment.lab, [environment.hosts.z1]);

@@ -151,6 +151,7 @@ framework chronos on m3 {
   http_credentials = secret("env:MARATHON_LOGIN")
   zk_auth          = "mesos:\${zk_secret}"
   zk_path = /chronos
+  chronos.user = root
 }`);
   expect(await run("mesosc check")).not.toContain("tasks-unrestricted");
   await run("mesosc apply --sudo\nmesosc status");

@@ -246,7 +246,7 @@ node z2 at ${addresses.z2}
 ensemble main on z1 { jvm { heap = 64MB } } # mesosc: allow ensemble-single it is a test
 masters on z1
 agents on z2 { launcher = posix }
-framework marathon on z1 { jvm { heap = 256MB } }
+framework marathon on z1 { jvm { heap = 256MB }  mesos_user = root }
 `,
   async open(log) {
     const install = (folder: string, names: readonly string[]) =>
@@ -296,7 +296,7 @@ const mesosFaults: Readonly<Record<string, Fault>> = {
     host: "z1",
     edit: [
       "masters on z1",
-      'masters on z1\nframework chronos on z1 { jvm { home = "/opt/java" }  zk_path = /chronos }',
+      'masters on z1\nframework chronos on z1 { jvm { home = "/opt/java" }  zk_path = /chronos  chronos.user = root }',
     ],
     cause: 'ln -s "$(dirname "$(dirname "$(readlink -f /usr/bin/java)")")" /opt/java',
     repair: "rm /opt/java",
@@ -315,7 +315,7 @@ const mesosFaults: Readonly<Record<string, Fault>> = {
   },
   "the user of a framework's tasks is missing": {
     host: "z2",
-    edit: ["heap = 256MB }", "heap = 256MB }  mesos_user = web"],
+    edit: ["mesos_user = root", "mesos_user = web"],
     finding: "error[task-user-missing]",
     message: /runs tasks as web/,
   },

@@ -379,7 +379,7 @@ const cases: Readonly<Record<string, Case>> = {
   "a firewall doesn't count a master's connection to a framework that is about to get a fixed port": [
     agentRestricted(
       { connected: ["9C40 0A000001", "9C40 0A090001"] },
-      'framework chronos on z2 { zk_path = "/chronos" }\nclient cron at 10.9.0.1 { uses = [chronos] }\n',
+      'framework chronos on z2 { zk_path = "/chronos"  chronos.user = root }\nclient cron at 10.9.0.1 { uses = [chronos] }\n',
     ),
     refused("on z2:\nz2: the firewall would cut off 10.9.0.1, which is connected to port 40000"),
   ],

@@ -73,10 +73,25 @@ const defaultVersions: readonly (readonly [program: string, version: string, dec
 function withStatements(files: ExampleFiles): ExampleFiles {
   const { before, ...current } = files;
   const source = Object.values(current).join("");
-  const stated = eachText(current, (text) => addSyncStatements(addStatements(text, withoutCarets(source)), source));
-  return before === undefined
-    ? stated
-    : { before: addSyncStatements(addStatements(before, before), before), ...stated };
+  const stated = eachText(current, (text) => addAllStatements(text, source));
+  return before === undefined ? stated : { before: addAllStatements(before, before), ...stated };
+}
+
+function addAllStatements(text: string, source: string): string {
+  return addTaskUsers(addSyncStatements(addStatements(text, withoutCarets(source)), source));
+}
+
+const taskUserOptions = { marathon: "mesos_user", chronos: "chronos.user", "mesos-compose": "FRAMEWORK_USER" };
+
+/** Adds the user of the tasks to the first line of each framework that doesn't set it. */
+function addTaskUsers(text: string): string {
+  const declarations = text.split(/^(?=\w)/m).map((declaration) => {
+    const [, option] =
+      Object.entries(taskUserOptions).find(([name]) => declaration.startsWith(`framework ${name} `)) ?? [];
+    if (option === undefined || declaration.includes(` ${option} `)) return declaration;
+    return declaration.replace(/^[^#\n]*[^#\s]/, (line) => appendToRole(line, `${option} = nobody`));
+  });
+  return declarations.join("");
 }
 
 /** Adds the `os`, `firewall` and versions that `source` lacks to the end of the line `cluster`, where they move nothing above the carets. */
@@ -110,10 +125,12 @@ function addSyncStatements(text: string, source: string): string {
   const statement = choosesInstallation.test(source)
     ? "forceSnapshotSync = true"
     : "packaging = tarball  version = 3.9.7";
-  // In a block, the blank line keeps the statement out of the alignment of the settings below it.
-  return text.replaceAll(/^ensemble \S+ +on [^#\n]*(?:$|\}(?= +#))/gm, (line) =>
-    appendToLine(line, [line.endsWith("{") ? `${statement}\n` : statement]),
-  );
+  return text.replaceAll(/^ensemble \S+ +on [^#\n]*(?:$|\}(?= +#))/gm, (line) => appendToRole(line, statement));
+}
+
+/** In a block, a blank line keeps the statement out of the alignment of the settings below it. */
+function appendToRole(line: string, statement: string): string {
+  return appendToLine(line, [line.endsWith("{") ? `${statement}\n` : statement]);
 }
 
 /** Adds settings to the block that begins in a line, or creates that block. */

@@ -155,6 +155,12 @@ options:
     type: string
     default:
       - { value: root }
+    unsafeDefault:
+      why: every job without its own `runAsUser` would run as root on the agents
+      help: >-
+        set `chronos.user = nobody` or another user of the agents if Chronos is new, or `chronos.user = root` if it already
+        runs
+      keep: root
     outside:
       - since: 2.3.2
         text: "also update `runAsUser` in existing jobs: they keep the previous user"

@@ -289,6 +289,12 @@ options:
     environment: FRAMEWORK_USER
     default:
       - { value: root }
+    unsafeDefault:
+      why: its tasks would run as root on the agents
+      help: >-
+        set `FRAMEWORK_USER = nobody` or another user of the agents if the tasks need no privileges, or
+        `FRAMEWORK_USER = root` if they do, or if M3s already runs
+      keep: root
 
   - name: HEARTBEAT_INTERVAL
     summary: Time between task checks

@@ -281,6 +281,13 @@ options:
     type: string
     default:
       - { value: null, words: the user that Marathon runs as, account: true }
+    unsafeDefault:
+      when: { option: mesos_user, is: root }
+      why: every app without its own `user` would run as root on the agents
+      help: >-
+        set `mesos_user = nobody` or another user of the agents if Marathon is new, or `mesos_user = root` if mesosc has
+        deployed it, because the user can't change later
+      keep: root
     notes:
       - text: Apps can specify a different user.
     outside:

@@ -22,7 +22,7 @@ const masters = (more = ""): string => `masters on n { credentials = ${users}  $
 const agents = (more = ""): string =>
   `masters on n\nagents on n { authenticate_http_readonly = true  http_credentials = ${users}  ${more} }`;
 const marathon = `masters on n\nframework marathon on n { http_credentials = "ops:moon-42"  https_port = 8444
-  metrics_prometheus = true  ssl_keystore_path = "/k.jks"  ssl_keystore_password = "sun-42" }`;
+  metrics_prometheus = true  ssl_keystore_path = "/k.jks"  ssl_keystore_password = "sun-42"  mesos_user = root }`;
 const healthy = '{"slave/registered":1,"master/elected":1,"registrar/state_store_ms":1,"pong":1}';
 
 async function listen(server: Server, port = 0): Promise<number> {

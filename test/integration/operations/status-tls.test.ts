@@ -84,14 +84,16 @@ test.skipIf(lacks("openssl"))(
   "a service that has a separate port for TLS is found at its port without TLS",
   async () => {
     await listen(createHttp(answering({ "/ping": "pong" })), 8080);
-    const results = await statusOf(`masters on m1\nframework marathon on m1 { ${https} }`);
+    const results = await statusOf(`masters on m1\nframework marathon on m1 { ${https}  mesos_user = root }`);
     expect(results).toContain("m1 marathon TLS off, not on");
   },
 );
 
 test.skipIf(lacks("openssl"))("the port of another service is not tried", async () => {
   await listen(createHttp(answering({ "/ping": "pong" })), 8080);
-  const results = await statusOf(`masters on m1 { port = 8080 }\nframework marathon on m1 { ${https} }`);
+  const results = await statusOf(
+    `masters on m1 { port = 8080 }\nframework marathon on m1 { ${https}  mesos_user = root }`,
+  );
   expect(results).toContain("m1 marathon connection refused at port 8443");
 });
 

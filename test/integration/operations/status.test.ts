@@ -34,6 +34,7 @@ agents on a* {
 framework marathon on m[1..2] {
   http_address = "\${node.address}"  zk_session_timeout = 4s
   environment { MESOS_NATIVE_JAVA_LIBRARY = "/opt/mesos-1.11.0/lib/libmesos.so" }
+  mesos_user = root
 }
 `;
 

@@ -77,7 +77,7 @@ node m1 at 10.0.1.1
 ensemble main on m1
 masters on m1
 agents on a* { attributes { rack = "\${node.name}" } }
-framework marathon on a250 { http_credentials = secret("file:key") }
+framework marathon on a250 { http_credentials = secret("file:key")  mesos_user = root }
 `,
     key: "admin:hidden",
   });

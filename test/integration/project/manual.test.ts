@@ -60,7 +60,7 @@ node m1 at 10.0.0.11
 ensemble main on m1
 masters on m1 { tls = true }
 agents on m1 { tls = true }
-framework marathon on m1 { tls = true }
+framework marathon on m1 { tls = true  mesos_user = root }
 `,
   });
   expect(await follow("docs/mesos/security.md#tls: mesosc certs", shell)).toMatch(/nodes\/m1\.pem .* issued/);

@@ -143,7 +143,7 @@ describe.each(["mesosphere", "tarball"] as const)("from %s", (packaging) => {
       packaging,
       `masters on m1
       framework marathon on m1 { failover_timeout = 7d  checkpoint = ${String(!hasToggles)}  framework_name = "batch"
-        local_port_min = 11000  http_credentials = secret("env:LOGIN") }`,
+        local_port_min = 11000  http_credentials = secret("env:LOGIN")  mesos_user = root }`,
     );
     const { args, environment, place } = await start("m1", "marathon");
     const java = readJavaCommand(args);
@@ -161,7 +161,7 @@ describe.each(["mesosphere", "tarball"] as const)("from %s", (packaging) => {
     const start = await compiled(
       { chronos, mesos: "1.11.0" },
       packaging,
-      "masters on m1\nframework chronos on m1 { failover_timeout = 7d  mesos_task_mem = 256  mail_ssl = true  zk_path = /chronos }",
+      "masters on m1\nframework chronos on m1 { failover_timeout = 7d  mesos_task_mem = 256  mail_ssl = true  zk_path = /chronos  chronos.user = root }",
     );
     const { args } = await start("m1", "chronos");
     const options = readOptions(optionsOf("chronos", chronos), readJavaCommand(args).args);

@@ -14,14 +14,14 @@ ensemble main on m[1..3]
 export const clusters = {
   "cluster.mesos": `${shop}masters on m[1..3]
 agents on s1 { work_dir = "/data/mesos"  attributes { zone = north } }
-framework marathon on m[1..2]
+framework marathon on m[1..2] { mesos_user = root }
 `,
   "secrets.mesos": `${shop}masters on m[1..3] {
   authenticate_agents = true
   credentials = [{ principal: agent, secret: secret("env:AGENT_PASSWORD") }]
 }
 agents on s1 { credential = { principal: agent, secret: secret("env:AGENT_PASSWORD") } }
-framework marathon on m[1..2] { environment { TOKEN = secret("env:TOKEN") } }
+framework marathon on m[1..2] { environment { TOKEN = secret("env:TOKEN") }  mesos_user = root }
 `,
   "clients.mesos": `cluster prod { os = debian12  firewall = nftables }
 

@@ -59,12 +59,14 @@ framework marathon on z[1..2] {
   jvm { heap = 256MB }
   environment { ${java8} ${environment} }
   ${marathon}
+  ${marathon.includes("mesos_user") ? "" : "mesos_user = root"}
 }
 framework chronos on z3 {
   jvm { heap = 128MB }
   environment { ${java8} ${environment} }
   ${chronos}
   zk_path = /chronos
+  chronos.user = root
 }
 `;
 }

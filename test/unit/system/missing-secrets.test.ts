@@ -59,7 +59,7 @@ const kinds: Readonly<Record<string, string>> = {
   ),
   "a whole URL": cluster(
     'zk = secret("env:ZK")',
-    'agents on a1\nframework marathon on m[1..2] { zk = secret("env:STATE") }',
+    'agents on a1\nframework marathon on m[1..2] { zk = secret("env:STATE")  mesos_user = root }',
   ),
   "a URL next to a known one": cluster(
     'zk = secret("env:ZK")',
@@ -74,12 +74,12 @@ const kinds: Readonly<Record<string, string>> = {
   "a part of JSON": cluster("", "agents on a1 { docker_config = { auths: { r: { auth: $password } } } }"),
   "variables and options of the JVM": cluster(
     'environment { TOKEN = "x${password}"  LIBPROCESS_SSL_KEY_FILE = secret("env:PATH") }',
-    'framework marathon on m[1..2] { jvm { options = ["-Dtoken=${password}"] } }',
+    'framework marathon on m[1..2] { jvm { options = ["-Dtoken=${password}"] }  mesos_user = root }',
   ),
   users: cluster("").replace("masters on m* {  }", "").replace("main on m* {", "$& users { kafka = $password } "),
   "a URL of one of two ensembles": cluster(
     'zk = secret("env:OTHER_PATH")',
-    'ensemble other { servers = ["10.0.2.1:2181"] }\nagents on a1\nframework marathon on m[1..2] { master = main }',
+    'ensemble other { servers = ["10.0.2.1:2181"] }\nagents on a1\nframework marathon on m[1..2] { master = main  mesos_user = root }',
   ),
 };
 

@@ -35,7 +35,7 @@ agents on a* {
   default_container_info = { type: "DOCKER", docker: { image: "x", parameters: [{ key: "password", value: "%" }] } }
   on a3 { packaging = tarball }
 }
-framework marathon on z1 { environment { SMTP_PASS = "two %" } }
+framework marathon on z1 { environment { SMTP_PASS = "two %" }  mesos_user = root }
 `;
 
 /** `changed` selects the places that get another password. */

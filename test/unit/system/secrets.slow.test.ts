@@ -45,8 +45,9 @@ framework marathon on m[1..2] {
   http_credentials = "u:\${SECRET}"
   mesos_authentication = true  mesos_authentication_principal = "m"  mesos_authentication_secret_file = secret("env:FILE")
   environment { TOKEN = secret("env:WEBENV") }
+  mesos_user = root
 }
-framework chronos on m[1..2] { http_credentials = secret("env:CHRONOS")  zk_path = /chronos }
+framework chronos on m[1..2] { http_credentials = secret("env:CHRONOS")  zk_path = /chronos  chronos.user = root }
 framework singularity on m3 { environment { TOKEN = secret("env:UNIT") } }
 let SECRET = secret("env:WEB")
 `;

@@ -21,7 +21,7 @@ mesosc compares the agent's user with the default task user of each framework. A
 cluster c { os = centos7 }
 agents on a[1..2] { user = svc }
                            ^^^ can't switch to root
-framework chronos on m[1..2] { zk_path = "/chronos" }`,
+framework chronos on m[1..2] { zk_path = "/chronos"  chronos.user = root }`,
   good: ["= svc", "= svc  switch_user = false"],
   *run(cluster) {
     const denied = membersOf(cluster.agents).flatMap((member) => {

@@ -59,6 +59,11 @@ export function isOwnOption(name: string, target: DaemonTarget): boolean {
   return isFeature(name) && target.options.has(name) && !Object.hasOwn(target.features, name);
 }
 
+/** The key that sets an option in a cluster file: `chronos.user`, because an unqualified `user` is the service's user. */
+export function optionKey(target: DaemonTarget, option: string): string {
+  return option === "user" ? `${target.name}.${option}` : option;
+}
+
 export function isFeature(name: string): boolean {
   return byName.get(name)?.feature === true;
 }

@@ -37,16 +37,15 @@ function* runningName(daemon: VersionedDaemon, files: NodeFiles): Iterable<Impli
 }
 
 /**
- * Tasks run as their framework's user unless an option names a different one. Since Marathon 1.5.0, mesosc would set that option
- * to root, so a Marathon that runs as the user `marathon` gets `mesos_user = marathon`.
+ * Tasks run as their framework's user unless an option names a different one. Since Marathon 1.5.0, and for root in every version,
+ * the cluster file has to set that option, so a Marathon that runs as the user `marathon` gets `mesos_user = marathon`.
  */
 function* taskUser({ target, user = "root", version }: VersionedDaemon): Iterable<ImpliedOption> {
   const option = target.contracts.registration?.user ?? "";
   const derivation = target.derived[option];
   // A derived constant is an object: `{ value: root, since: 1.5.0 }`. For Chronos, mesosc derives no user.
   if (typeof derivation !== "object") return;
-  // An unknown version may be one for which mesosc derives nothing. Its tasks run as root either way if the framework does.
-  if (version === undefined ? user !== "root" : inVersionRange(derivation, version)) yield [option, user];
+  if (user === "root" || version === undefined || inVersionRange(derivation, version)) yield [option, user];
 }
 
 /**

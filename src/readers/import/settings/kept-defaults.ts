@@ -2,6 +2,7 @@
 //
 // `daemon` was read from a host. `member` is the same daemon in a draft of the cluster file, with the derived options.
 import type { Option } from "../../../compiler/catalog/option.ts";
+import { optionKey } from "../../../compiler/link/values/language-settings.ts";
 import type { Member, Setting as MemberSetting } from "../../../compiler/model/cluster.ts";
 import { hasUnsafeDefault, isRequired } from "../../../compiler/model/conditions.ts";
 import { environmentOf, jmxBindingVariable, optionsVariable } from "../../../compiler/model/java/java-environment.ts";
@@ -104,7 +105,7 @@ function keptOption(option: Option, member: Member): readonly SettingEntry[] {
   if (facts.omittedIf !== undefined) return [[name, toWordOrString(facts.omittedIf)]];
   if (option.default === undefined) return isRequired(option, member) ? [] : [[name, unset]];
   const text = String(option.default);
-  return text === member.settings.get(name)?.text ? [] : settingsFor(option, name, text);
+  return text === member.settings.get(name)?.text ? [] : settingsFor(option, optionKey(member.role.target, name), text);
 }
 
 /** The variables that the generated service would set, and that the daemon runs without, such as Marathon's LIBPROCESS_IP. */

@@ -3,6 +3,7 @@ import type { Option } from "../../../compiler/catalog/option.ts";
 import { readText } from "../../../compiler/catalog/types.ts";
 import { splitZkUrl } from "../../../compiler/catalog/zk-url.ts";
 import type { Ensemble, Member } from "../../../compiler/model/cluster.ts";
+import { optionKey } from "../../../compiler/link/values/language-settings.ts";
 import { hasUnsafeDefault } from "../../../compiler/model/conditions.ts";
 import { isSameValue, withHosts, type HostName } from "../../records/compare-values.ts";
 import type { RecordValue } from "../../../compiler/record/record.ts";
@@ -55,8 +56,7 @@ export function* convertOptions(
       context.reportSkipped(given.file, `${target.title} ${version} has no option ${name}`, daemon.lines.get(name));
       continue;
     }
-    // An unqualified `user` is the service's user.
-    const key = resolved.option.name === "user" ? `${target.name}.user` : resolved.option.name;
+    const key = optionKey(target, resolved.option.name);
     if (isWanted(key)) yield* convertOption(key, resolved, secrets.has(name), member, context);
   }
 }

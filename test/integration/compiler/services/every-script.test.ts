@@ -14,8 +14,8 @@ node m[1..3] at 10.0.0.[1..3]
 ensemble main on m[1..3] { packaging = tarball  user = zookeeper }
 masters on m[1..3]
 agents on m1 { packaging = tarball }
-framework marathon on m[1..3]
-framework chronos on m[1..3] { zk_path = /chronos }
+framework marathon on m[1..3] { mesos_user = root }
+framework chronos on m[1..3] { zk_path = /chronos  chronos.user = root }
 `;
 
 const services = ["zookeeper", "mesos-master", "mesos-agent", "marathon", "chronos"];

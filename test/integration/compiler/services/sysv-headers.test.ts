@@ -39,8 +39,8 @@ cluster c { os = ${os}  init = sysv  versions { mesos = 1.4.3  marathon = 1.4.13
 node m[1..3] at 10.0.0.[1..3]
 ensemble main on m[1..3] { packaging = tarball }
 masters on m[1..3]
-framework marathon on m[1..3]
-framework chronos on m[1..3] { zk_path = /chronos }
+framework marathon on m[1..3] { mesos_user = root }
+framework chronos on m[1..3] { zk_path = /chronos  chronos.user = root }
 `;
 
 /** Stubs for the operating system's scripts, which provide the facilities that ours require. */

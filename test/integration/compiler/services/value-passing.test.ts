@@ -118,12 +118,13 @@ interface ClusterFile {
 function clusterFileOf(each: Case, given: readonly Assignment[]): ClusterFile {
   const { mesos, marathon, chronos, instances } = each;
   const named = (name: string): string => (instances === undefined ? "" : name);
+  const taskUser = given.some(({ name }) => name === "mesos_user") ? "" : "mesos_user = root";
   const roles: Readonly<Record<ServiceName, string>> = {
     zookeeper: "ensemble main on m1 { packaging = tarball  user = zookeeper",
     "mesos-master": `masters on m1 { packaging = ${mesos[0]}`,
     "mesos-agent": `agents${named(" a")} on m1 { packaging = ${mesos[0]}  work_dir = "/var/lib/agent"`,
-    marathon: `framework marathon${named(" as b")} on m1 { packaging = ${marathon[0]}`,
-    chronos: `framework chronos${named(" as c")} on m1 { packaging = ${chronos[0]}  zk_path = /chronos${named("-c")}`,
+    marathon: `framework marathon${named(" as b")} on m1 { packaging = ${marathon[0]}  ${taskUser}`,
+    chronos: `framework chronos${named(" as c")} on m1 { packaging = ${chronos[0]}  zk_path = /chronos${named("-c")}  chronos.user = root`,
   };
   const versions = `versions { mesos = ${mesos[1]}  marathon = ${marathon[1]}  chronos = ${chronos[1]} }`;
   const lines: { readonly text: string; readonly value?: Assignment }[] = [
@@ -149,8 +150,8 @@ function clusterFileOf(each: Case, given: readonly Assignment[]): ClusterFile {
 
 const firstInstances = ({ mesos, marathon, chronos }: Case): readonly string[] => [
   `agents on m1 { packaging = ${mesos[0]}  port = 5052  environment { V0 = first } }`,
-  `framework marathon on m1 { packaging = ${marathon[0]}  http_port = 8081  environment { V0 = first } }`,
-  `framework chronos on m1 { packaging = ${chronos[0]}  http_port = 4500  environment { V0 = first }  zk_path = /chronos }`,
+  `framework marathon on m1 { packaging = ${marathon[0]}  http_port = 8081  environment { V0 = first }  mesos_user = root }`,
+  `framework chronos on m1 { packaging = ${chronos[0]}  http_port = 4500  environment { V0 = first }  zk_path = /chronos  chronos.user = root }`,
 ];
 
 function lineOf(value: Assignment): string {

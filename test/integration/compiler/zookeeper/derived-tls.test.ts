@@ -96,7 +96,7 @@ test.skipIf(lacks("openssl", "java"))("Marathon's keystore has the node's key an
 node m1 at 10.0.0.1
 ensemble main on m1
 masters on m1 { tls = true }
-framework marathon on m1 { tls = true  jvm { version = 8 } }`,
+framework marathon on m1 { tls = true  jvm { version = 8 }  mesos_user = root }`,
   );
   const tree = join(folder, "out/m1");
   expect(readFileSync(join(tree, "etc/systemd/system/marathon.service"), "utf8")).toContain(

@@ -17,7 +17,7 @@ agents on n
 client app at 10.0.0.8/29, 10.0.0.9, "fd00::9" { uses = [main, masters, tasks]  zk = main/app }`,
   "b.mesos": `cluster b { os = debian12  firewall = nftables  versions { marathon = 1.11.24 } }
 node n at 10.0.0.1
-framework marathon on n { master = "zk://10.0.0.5:2181/mesos"  zk = "zk://10.0.0.5:2181/marathon"  http_port = 2182  init = sysv }
+framework marathon on n { master = "zk://10.0.0.5:2181/mesos"  zk = "zk://10.0.0.5:2181/marathon"  http_port = 2182  init = sysv  mesos_user = root }
 client app at 10.0.0.20 { uses = [marathon] }`,
   "c.mesos": `cluster c { os = debian12  firewall = nftables }
 node n at 10.0.0.1

@@ -135,7 +135,7 @@ for key_store in old.p12 old.jks; do (. "$2"; address=${address} port=5050 tls=y
     const tls = { key: readFileSync(files.key), cert: readFileSync(files.cert) };
     await serve(createHttps(tls, pages({ "/ping": "pong" })), 8443);
     const marathon = `${masters()}
-framework marathon on n { disable_http = true  ssl_keystore_path = "/etc/ks.jks"  ssl_keystore_password = "${"x".repeat(8)}" }`;
+framework marathon on n { disable_http = true  ssl_keystore_path = "/etc/ks.jks"  ssl_keystore_password = "${"x".repeat(8)}"  mesos_user = root }`;
     expect(await stateOf("marathon", marathon, "mesos = 1.8.0")).toBe("working");
   });
 

@@ -189,7 +189,7 @@ node m2 at 10.0.0.2 { init = sysv }
 ensemble main on m1 { backup { to = "/backup" } }
 masters on m1 { tls = true }
 agents on m2 { tls = true }
-framework marathon on m* { tls = true  jvm { version = 8 } }
+framework marathon on m* { tls = true  jvm { version = 8 }  mesos_user = root }
 client operators at 10.9.0.0/24 { uses = [masters, marathon] }`,
     },
   });
@@ -239,7 +239,7 @@ ${nodes}
 ensemble main on z*
 masters on m*
 agents on a*
-framework marathon on m[1..2]
+framework marathon on m[1..2] { mesos_user = root }
 client operators at 10.9.0.0/24 { uses = [main, masters, agents, marathon, tasks] }`,
       },
     });
@@ -273,7 +273,7 @@ node a[1..20] at 10.0.0.[21..40]
 ensemble main on m*
 masters on m*
 agents on a*
-framework marathon on m[1..2]`;
+framework marathon on m[1..2] { mesos_user = root }`;
   const printed = (text: string): Promise<string> => snapshot({ source: { text } });
   const withoutNodes = (text: string): string => text.replaceAll(/^(?:node .*|on .*| {4}.*|)\n/gm, "");
 
@@ -281,7 +281,7 @@ framework marathon on m[1..2]`;
     ["renamed agents", example.replace("a[1..20]", "w[1..20]").replace("on a*", "on w*"), 6],
     ["a third Marathon", example.replace("on m[1..2]", "on m*"), 2],
     ["one more agent", example.replace("1..20", "1..21").replace("21..40", "21..41"), 6],
-    ["masters that sort first", example.replaceAll("m[", "_[").replaceAll("m*", "_*").replaceAll("_", "Ctl"), 14],
+    ["masters that sort first", example.replaceAll("m[", "Ctl[").replaceAll("m*", "Ctl*"), 14],
   ])("stays the same with %s", async (_, changed, lines) => {
     const [before, after] = [await printed(example), await printed(changed)];
     expect(withoutNodes(after)).toBe(withoutNodes(before));
@@ -366,7 +366,7 @@ describe("the difference between two snapshots", () => {
   test.each(["c", "marathon"])("starts with a move, and prints each firewall rule of cluster %s once", async (name) => {
     const on = (node: string): Promise<string> =>
       mesos(
-        `framework marathon on ${node}\nclient ops at 10.9.0.0/24 { uses = [masters, marathon] }`,
+        `framework marathon on ${node} { mesos_user = root }\nclient ops at 10.9.0.0/24 { uses = [masters, marathon] }`,
         `${name} { os = debian12  firewall = nftables }`,
       );
     const lines = linesBetween(await on("m1"), await on("m3"));
@@ -393,8 +393,10 @@ describe("the difference between two snapshots", () => {
 
   test("shows a setting that changes along with a move", async () => {
     const cluster = "c { os = debian12 }";
-    const before = await mesos("framework marathon on m1", cluster);
-    expect(linesBetween(before, await mesos("framework marathon on m3 { http_port = 8081 }", cluster))).toEqual([
+    const before = await mesos("framework marathon on m1 { mesos_user = root }", cluster);
+    expect(
+      linesBetween(before, await mesos("framework marathon on m3 { http_port = 8081  mesos_user = root }", cluster)),
+    ).toEqual([
       "marathon: moved from m1 to m3",
       "m3: changed file /etc/default/marathon",
       '+ MARATHON_HTTP_PORT="8081"',
@@ -422,7 +424,7 @@ node m[1..3] at 10.0.0.[1..3]
 ensemble main on m*
 ensemble ${ensemble} { servers = ["10.0.1.1:2181"] }
 masters on m* { zk = main/mesos }
-framework marathon on m1 { zk = ${ensemble}/marathon }
+framework marathon on m1 { zk = ${ensemble}/marathon  mesos_user = root }
 ${clients}`,
         },
       });

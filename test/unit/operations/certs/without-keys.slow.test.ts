@@ -16,7 +16,7 @@ node z[1..3] at 127.9.9.[1..3]
 ensemble main on z* { packaging = tarball  tls = true  clientPort = 2181  jvm { heap = 1GB } }
 masters on z* { tls = true }
 agents on z3 { tls = true }
-framework marathon on z[1..2] { tls = true }
+framework marathon on z[1..2] { tls = true  mesos_user = root }
 client deployer { uses = [masters, marathon] }
 `;
 

@@ -23,7 +23,7 @@ import {
 const mesos = (tls = "tls = true"): string => `${hosts}ensemble main on z* { ${tls} }
 masters on z* { ${tls} }
 agents on z* { ${tls} }
-framework marathon on z* { ${tls} }
+framework marathon on z* { ${tls}  mesos_user = root }
 client ops { uses = [masters, marathon] }
 `;
 
@@ -309,7 +309,7 @@ describe("`tls = true`", () => {
 
 describe("Mesos and its frameworks", () => {
   const withChronos = (tls = "tls = true"): string =>
-    `${mesos(tls)}framework chronos on z1 { ${tls}  zk_path = /chronos }\n`;
+    `${mesos(tls)}framework chronos on z1 { ${tls}  zk_path = /chronos  chronos.user = root }\n`;
 
   async function mayDisconnect(project: Project): Promise<boolean> {
     await project.compile();

@@ -83,7 +83,7 @@ node a1 at 10.0.0.9
 ensemble main on m* { environment { TOKEN = secret("env:PW") } }
 masters on m* { credentials = [{ principal: p, secret: secret("env:PW") }] }
 agents on ${agents} { environment { TOKEN = secret("env:PW") } }
-framework marathon on m[1..2] { environment { TOKEN = secret("env:PW") } }
+framework marathon on m[1..2] { environment { TOKEN = secret("env:PW") }  mesos_user = root }
 `;
 
 test.skipIf(lacks("git"))("--since compares the files of both revisions", async () => {

@@ -6,7 +6,7 @@ const cluster = `cluster c { versions { mesos = 0.28.3  marathon = 1.1.7 } }
 node m[1..3] at 10.0.0.[1..3]
 ensemble main on m[1..3]
 masters on m[1..3] { slave_ping_timeout = 20s }
-framework marathon on m[1..2] { max_tasks_per_offer = 5 }
+framework marathon on m[1..2] { max_tasks_per_offer = 5  mesos_user = root }
 `;
 
 const check = (...words: string[]) => mesosc(["check", "-", ...words], { input: cluster });

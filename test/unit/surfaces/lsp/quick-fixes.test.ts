@@ -51,7 +51,7 @@ test.each([
   "ensemble main on z* { packaging = custom  user = zookeeper }",
   "ensemble main on z* { kerberos {} }",
   'ensemble main on z* { dataDir = "/${disk}" }',
-  `${mesos}framework marathon on z1 { metrics_statsd = true  metrics_statsd_port = 8125 }`,
+  `${mesos}framework marathon on z1 { metrics_statsd = true  metrics_statsd_port = 8125  mesos_user = root }`,
   "ensemble main on z*\nmasters on z* { authenticate_http_readwrite = true }",
 ])("no fix invents a value that only the user has: %s", async (body) => {
   expect(await fix(body, /^(?:Add|Set|Declare) /)).toBeUndefined();
@@ -65,7 +65,10 @@ test.each([
   [`${mesos}agents z1, z2`, `${mesos}agents on z1, z2`],
   [`${mesos}agents z* except z1`, `${mesos}agents on z* except z1`],
   [`${mesos}agents gpu z1`, `${mesos}agents gpu on z1`],
-  [`${mesos}framework marathon z[1..2]`, `${mesos}framework marathon on z[1..2]`],
+  [
+    `${mesos}framework marathon z[1..2] { mesos_user = root }`,
+    `${mesos}framework marathon on z[1..2] { mesos_user = root }`,
+  ],
   [`${mesos}node a1 10.0.1.1`, `${mesos}node a1 at 10.0.1.1`],
   [`${mesos}client app 10.30.0.0/24 { zk = main/app }`, `${mesos}client app at 10.30.0.0/24 { zk = main/app }`],
   [`${mesos}let tick 2s`, `${mesos}let tick = 2s`],
@@ -160,7 +163,8 @@ test("a variable that another environment uses is not removed", async () => {
 });
 
 test("a variable that is named like an environment variable is declared as a secret", async () => {
-  const framework = '# Scheduler.\nframework marathon on z1 { http_credentials = "admin:${PASSWORD}" }';
+  const framework =
+    '# Scheduler.\nframework marathon on z1 { http_credentials = "admin:${PASSWORD}"  mesos_user = root }';
   expect(await fix(mesos + framework, /^Declare/)).toEqual({
     text: `${mesos}let PASSWORD = secret("env:PASSWORD")\n${framework}`,
     errors: [],

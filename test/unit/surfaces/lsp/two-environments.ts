@@ -34,7 +34,7 @@ agents big on workers, a3 {
   on shelf = s1 { gc_delay = 3days }
 }
 agents extra on spare*
-framework marathon as batch on m[1..2]
+framework marathon as batch on m[1..2] { mesos_user = root }
 framework mesos-dns on m3 { resolvers = [10.0.0.53] }
 client solr at 10.9.0.0/24 { user = solr  version = 9.0.0 }
 client kafka as events at 10.8.0.[1..3] { user = "hbase" }

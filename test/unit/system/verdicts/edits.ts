@@ -80,7 +80,7 @@ node a[1..3] at 10.0.0.[21..23]
 ensemble main on m*
 masters on m*
 agents on a*
-framework marathon on m[1..2]
+framework marathon on m[1..2] { mesos_user = nobody }
 client operators at 10.9.0.0/24 { uses = [masters, tasks, marathon] }
 `;
 

@@ -28,7 +28,8 @@ type Edit = readonly [title: string, before: readonly string[], after: readonly 
 describe.each(["marathon", "chronos"])("%s", (daemon) => {
   const framework = (on = "z[1..2]", settings = "", name = ""): string => {
     const path = daemon === "chronos" && name === "" && settings === "" ? 'zk_path = "/chronos"' : "";
-    return `framework ${daemon} ${name && `as ${name}`} on ${on} { packaging = tarball  jvm { home = "/opt/java" } ${path}${settings} }`;
+    const user = daemon === "chronos" ? "chronos.user = root" : "mesos_user = root";
+    return `framework ${daemon} ${name && `as ${name}`} on ${on} { packaging = tarball  ${user}  jvm { home = "/opt/java" } ${path}${settings} }`;
   };
   const usual = [main, masters(), framework()];
 

@@ -19,8 +19,8 @@ const kafka = `ensemble kafka on z[1..3] { ${otherPorts} }`;
 const mesos = `${main}\nmasters on z[1..3]`;
 const qa = "agents qa on z4 { resources { cpus = 1  mem = 1GB  ports = [31000..31099] } }";
 const prod = "agents prod on z4 { port = 5052  resources { cpus = 1  mem = 1GB  ports = [31100..31199] } }";
-const web = "framework marathon as web on z[1..2]";
-const batch = "framework marathon as batch on z[1..2] { http_port = 8081 }";
+const web = "framework marathon as web on z[1..2] { mesos_user = root }";
+const batch = "framework marathon as batch on z[1..2] { http_port = 8081  mesos_user = root }";
 const withData = (role: string, directory: string): string =>
   role.replace(/(?: \{(.*)\})?$/, ` { dataDir = "${directory}" $1}`);
 
@@ -86,7 +86,12 @@ const takeovers: readonly (readonly [...Edit, taker: string, owner: string])[] =
   [
     "the path that a framework on other nodes gives up",
     [mesos, qa, web],
-    [mesos, qa, `${web} { zk = main/new }`, "framework marathon as batch on z[3..4] { zk = main/web }"],
+    [
+      mesos,
+      qa,
+      web.replace("{", "{ zk = main/new "),
+      "framework marathon as batch on z[3..4] { zk = main/web  mesos_user = root }",
+    ],
     "framework batch",
     "framework web",
   ],

@@ -58,6 +58,34 @@ describe("an option without a safe default", () => {
   });
 });
 
+describe("the user of a framework's tasks", () => {
+  const strict = { settings: settingsWith("os-assumed") };
+  const missingIn = (source: string) =>
+    diagnosticsOf(source, strict).filter(({ code }) => code.code === "default-unsafe");
+
+  test.each([
+    ["marathon on m1 { version = 1.9.109 }", "mesos_user"],
+    ["marathon on m1 { version = 1.9.109  user = web }", "mesos_user"],
+    ["marathon on m1 { version = 1.4.13 }", "mesos_user"],
+    ["marathon on m[1..2] { version = 1.9.109  on m1 { mesos_user = root } }", "mesos_user"],
+    ["chronos on m1 { zk = main/chronos  user = web }", "chronos.user"],
+    ['mesos-compose on m1 { MESOS_MASTER = "10.0.0.1:5050" }', "FRAMEWORK_USER"],
+    ['m3s on m1 { MESOS_MASTER = "10.0.0.1:5050"  K3S_TOKEN = unset  DS_MYSQL_PASSWORD = unset }', "FRAMEWORK_USER"],
+  ])("has no default in %s, and the fix keeps root", (framework, key) => {
+    const [error, ...others] = missingIn(cluster(framework));
+    expect([error?.fix?.title, others]).toEqual([`Add \`${key} = root\``, []]);
+    expect(error?.fix && missingIn(applyEdits(error.span.source, error.fix.edits))).toEqual([]);
+  });
+
+  test.each([
+    "marathon on m1 { version = 1.9.109  mesos_user = nobody }",
+    "marathon on m1 { version = 1.9.109  mesos_user = unset }",
+    "marathon on m1 { version = 1.4.13  user = web }",
+  ])("is chosen in %s", (framework) => {
+    expect(missingIn(cluster(framework))).toEqual([]);
+  });
+});
+
 describe("a quiet Mesos", () => {
   const withRoles = (roles: string): string => `cluster c { os = debian12  versions { mesos = 1.11.0-0.9.0 } }
 node m1 at 10.0.0.1

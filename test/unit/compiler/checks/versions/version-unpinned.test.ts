@@ -75,7 +75,7 @@ test.each([
   `cluster c\nnode z1 at 10.0.0.1 { os = debian11 }\nnode z2 at 10.0.0.2 { os = rhel9 }\nnode z3 at 10.0.0.3\nensemble main on z*\n`,
 ])("the fixes keep the files of a deployed cluster, and aren't safe: %s", (source) => {
   let fixed = source;
-  for (let pass = 0; pass < 5; pass++) {
+  for (let pass = 0; pass < 8; pass++) {
     const fix = diagnosticsOf(fixed, strict).find(({ code }) => code.isAssumption === true)?.fix;
     expect(fix?.safe).toBeUndefined();
     if (fix !== undefined) [fixed = ""] = applyFix(fix).values();

@@ -302,7 +302,7 @@ test("a path in the cluster file is compared with the path on the host, not with
 });
 
 test("an ordinary value in a private file is hidden, but is not called a secret", async () => {
-  const text = `${cluster}framework marathon on m1 { http_credentials = "ops:moon-42"  framework_name = old }\n`;
+  const text = `${cluster}framework marathon on m1 { http_credentials = "ops:moon-42"  framework_name = old  mesos_user = root }\n`;
   const { folder, run } = await deployed(text);
   writeFileSync(
     join(folder, "c.mesos"),

@@ -30,7 +30,7 @@ test("Marathon with credentials is scraped over HTTPS, although it has a plainte
 node m1 at 10.0.0.1
 ensemble main on m1
 masters on m1 { tls = true }
-framework marathon on m1 { tls = true  metrics_prometheus = true  disable_http = false  http_credentials = "a:b" }`;
+framework marathon on m1 { tls = true  metrics_prometheus = true  disable_http = false  http_credentials = "a:b"  mesos_user = root }`;
   const folder = temporaryFolder({ "c.mesos": text });
   const { results } = await mesosc(["client-config", "--for", "prometheus"], { folder });
   expect(load(results)).toMatchObject({
@@ -43,7 +43,7 @@ test("Marathon without a plaintext port is scraped over HTTPS", async () => {
 node m[1..3] at 10.0.0.[1..3]
 ensemble main on m*
 masters on m* { tls = true }
-framework marathon on m[1..2] { tls = true  metrics_prometheus = true  on m2 { disable_http = false } }`;
+framework marathon on m[1..2] { tls = true  metrics_prometheus = true  on m2 { disable_http = false }  mesos_user = root }`;
   const folder = temporaryFolder({ "c.mesos": text });
   const { results, messages } = await mesosc(["client-config", "--for", "prometheus"], { folder });
   const targets = [{ targets: ["10.0.0.1:8443"] }, { targets: ["10.0.0.2:8080"], labels: { __scheme__: "http" } }];

@@ -74,7 +74,7 @@ const mesos = (name: string, at: string, roles = "masters on m*", servers = "10.
 node m[1..3] at ${at}.[1..3]
 ensemble main { servers = ["${servers}"] }
 ${roles}\n`;
-const chronos = 'framework chronos on m[1..2] { zk = main/jobs  jvm { home = "/opt/java" } }';
+const chronos = 'framework chronos on m[1..2] { zk = main/jobs  jvm { home = "/opt/java" }  chronos.user = root }';
 const ownMasters = "masters on m* { zk = main/other }";
 
 test.each<readonly [string, string, readonly string[]]>([

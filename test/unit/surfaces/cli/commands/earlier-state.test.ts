@@ -101,9 +101,9 @@ const mesos = `cluster prod { os = centos7  versions { mesos = 1.1.0 } }
 node z[1..3] at 10.0.0.[1..3]
 ensemble main on z*
 masters on z*
-framework chronos on z[1..2] { zk_path = "/chronos"  mesos_role = jobs }
+framework chronos on z[1..2] { zk_path = "/chronos"  mesos_role = jobs  chronos.user = root }
 `;
-const marathon = `${mesos.replace("1.1.0", "1.11.0").replace(/framework.*/, "")}framework marathon on z[1..2] { enable_features = [external_volumes] }`;
+const marathon = `${mesos.replace("1.1.0", "1.11.0").replace(/framework.*/, "")}framework marathon on z[1..2] { enable_features = [external_volumes]  mesos_user = root }`;
 
 const agents = `${mesos}node a1 at 10.0.1.1\nagents on a1`;
 

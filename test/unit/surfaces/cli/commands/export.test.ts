@@ -92,7 +92,7 @@ test("the heap includes the fallback of a package's start script", async () => {
 node z at 10.0.0.1
 ensemble main on z
 masters on z
-framework chronos on z { zk_path = "/chronos" }`;
+framework chronos on z { zk_path = "/chronos"  chronos.user = root }`;
   const { services } = await exportCluster({ source: { text } });
   expect(services.find(({ name }) => name === "chronos")?.heapBytes).toBe(512 * 2 ** 20);
 });

@@ -181,7 +181,12 @@ describe("changes required outside the cluster file", () => {
       "zookeeper: set `-Djute.maxbuffer` to the same value on all clients",
     ],
     ["clients need the new servers", text, cluster("m[1..5]"), "`mesosc client-config` prints the new list"],
-    ["no framework manages the tasks", `${text}framework marathon on m[1..2]\n`, text, "Mesos kills their tasks"],
+    [
+      "no framework manages the tasks",
+      `${text}framework marathon on m[1..2] { mesos_user = root }\n`,
+      text,
+      "Mesos kills their tasks",
+    ],
     ["frameworks need the new servers", text, cluster("m[1..5]"), "mesos-master: configure frameworks that are not in"],
     ["tools need a new port", text, cluster("m[1..3]", "m[1..3] { port = 5055 }"), "use the HTTP API to the new port"],
   ])("%s", async (_, before, after, printed) => {
@@ -372,7 +377,7 @@ describe.skipIf(lacks("git"))("--since", () => {
     rmSync(join(folder, "more.mesos"));
     writeFileSync(
       join(folder, "c.mesos"),
-      text.replace(/.*\n/, "").replace("agents on", "framework marathon on m[1..2]\nagents on"),
+      text.replace(/.*\n/, "").replace("agents on", "framework marathon on m[1..2] { mesos_user = root }\nagents on"),
     );
     const { results, messages } = await mesosc(["plan", "c.mesos", "--since", "HEAD"], { folder });
     expect(messages).not.toContain("error");

@@ -153,7 +153,7 @@ test("a masked value is reported as not compared, but the path after masked cred
   const cluster = (path: string): string => `${servers("1..3")}masters on z*
 let password = secret("env:P")
 agents on z1 { attributes = "token:abc123" }  # mesosc: allow secret-suspected a label
-framework marathon on z1 { zk = "zk://user:\${password}@10.0.0.1:2181,10.0.0.2:2181,10.0.0.3:2181/${path}" }`;
+framework marathon on z1 { zk = "zk://user:\${password}@10.0.0.1:2181,10.0.0.2:2181,10.0.0.3:2181/${path}"  mesos_user = root }`;
   const { messages } = await (await commit(cluster("old"))).run(cluster("new"), "--check");
   expect(messages).toContain("`attributes` of mesos-slave on z1 can't be read from the snapshot");
   expect(messages).toContain("the state is still in /old");
