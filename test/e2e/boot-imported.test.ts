@@ -93,7 +93,7 @@ describe.skipIf(lacks(...bootedHosts, "java", "zookeeper"))("a running cluster",
     const { messages } = await mesosc(["import", "nodes", "-o", "cluster.mesos"], lab);
     expect(messages).toMatchInlineSnapshot(`
       "read 3 nodes: ZooKeeper on 1, Mesos master on 2, Mesos agent on 1, Marathon on 1
-      wrote cluster.mesos (50 lines) and 1 secret in secrets/
+      wrote cluster.mesos (55 lines) and 1 secret in secrets/
       wrote out.deployed: the deployed state, for \`mesosc plan\`
 
       Unconfirmed: the settings of a1, m[1..2] come from files, not from running processes. To confirm them, import with --ssh or --collector.
@@ -111,7 +111,7 @@ describe.skipIf(lacks(...bootedHosts, "java", "zookeeper"))("a running cluster",
         a1, m[1..2]  /etc/chronos: no service that starts at boot reads it
 
       2 errors in the existing configuration: masters-even, quorum-wrong
-      \`mesosc check\` suggests a safer default for 1 setting
+      kept 5 unsafe values; the TODO comments in the cluster file name the safe choices
 
       Resolve these questions, then remove their TODO lines from the cluster file. If an assumption is correct, just remove its line:
         Should Mesos agent run on m2? The service mesos-slave is enabled, but isn't running. Assumed that it shouldn't. If it should, start it and import again. Otherwise, disable it, so that it doesn't start at the next boot.
@@ -122,13 +122,13 @@ describe.skipIf(lacks(...bootedHosts, "java", "zookeeper"))("a running cluster",
     `);
     expect(readFileSync(join(lab.folder, "cluster.mesos"), "utf8")).toMatchInlineSnapshot(`
       "# Unconfirmed: the settings of a1, m[1..2] come from files, not from running processes.
-      # Import didn't find mesosc's firewall. If nothing else restricts the ports, see \`mesosc explain firewall\`.
       # TODO: Should Mesos agent run on m2? The service mesos-slave is enabled, but isn't running. Assumed that it shouldn't. If it should, start it and import again. Otherwise, disable it, so that it doesn't start at the next boot.
       # TODO: Which version of marathon does the cluster run? Assumed one that fits the configuration. If that is wrong, change \`versions\` in the \`cluster\` block.
       # TODO: Which tickTime should ZooKeeper use on m1? /etc/zookeeper/conf/zoo.cfg has 700, but the running process has 500. Imported what runs. If the file is right, make the same change in the cluster file.
       # TODO: Does /etc/zookeeper/conf/zoo.cfg still match ZooKeeper on m1? The file changed after the process started. Imported it, except for the settings that the process reported. Undo any change that shouldn't take effect in the first rollout.
       cluster imported {
         os       = debian12
+        # TODO: any host can connect, unless something else restricts the ports; set \`firewall = nftables\`
         firewall = none
         versions { mesos = 1.4.1  marathon = 1.4.13 }
       }
@@ -141,9 +141,11 @@ describe.skipIf(lacks(...bootedHosts, "java", "zookeeper"))("a running cluster",
         4lw.commands.whitelist  = [srvr, conf]
         initLimit               = unset
         syncLimit               = unset
+        # TODO: old snapshots and transaction logs are never deleted, so the disk fills up unless another job purges them; remove \`autopurge.purgeInterval\`
         autopurge.purgeInterval = 0
         snapshotSizeFactor      = 0.33
         forceSnapshotSync       = false
+        # TODO: JMX listens on a random port of every address; remove \`JMXDISABLE\` to turn JMX off
         environment { JMXDISABLE = unset }
         service     { restart_delay = 7s  open_files = 9000 }
       }
@@ -167,7 +169,10 @@ describe.skipIf(lacks(...bootedHosts, "java", "zookeeper"))("a running cluster",
 
       framework marathon on m1 {
         http_credentials = secret("file:secrets/marathon-http_credentials")
+        # TODO: tasks run as root; set \`user\` in each app, because \`mesos_user\` can't change once Marathon runs
+        mesos_user       = root
         hostname         = unset
+        # TODO: the framework can advertise a loopback address; remove \`LIBPROCESS_IP\` to use the node's
         environment { LIBPROCESS_IP = unset }
         service     { restart_delay = 20s }
       }

@@ -107,7 +107,7 @@ function extractName(setting: string): string {
 }
 
 /** Returns the source unchanged if it has syntax errors. */
-function tryToFormat(text: string): string {
+export function tryToFormat(text: string): string {
   const result = format({ uri: "", name: "", text });
   return "text" in result ? result.text : text;
 }

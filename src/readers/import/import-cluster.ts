@@ -8,6 +8,7 @@
 //     header.ts                chooses the OS and the versions         if the files show none: "TODO: Which operating system …?"
 //     complete-source.ts       adds settings until the daemons match   `ensemble main on zk* { dataDir = "/var/lib/zk" … }`
 //     allow-errors.ts          adds `allow` comments for the errors    none here
+//     report/unsafe-values.ts  marks the unsafe values that it kept    "TODO: any host can connect, …" above `firewall = none`
 //     imported-record.ts       builds the deployed state               each server's present configuration
 //     report/                  compares it with the new cluster file   what a rollout would change
 //
@@ -22,7 +23,7 @@ import type { ClusterRecord } from "../../compiler/record/record.ts";
 import { noSettings, type Settings } from "../../compiler/settings/settings.ts";
 import type { Targets } from "../../compiler/targets/target.ts";
 import type { PemReader } from "../../support/pem.ts";
-import { allowErrors, type AllowedSource } from "./allow-errors.ts";
+import { allowErrors, tryToFormat, type AllowedSource } from "./allow-errors.ts";
 import { compareServices, type ServiceComparison } from "./report/compare-services.ts";
 import { completeSource, type CompleteSource } from "./complete-source.ts";
 import { withoutColocated } from "./roles/colocated-servers.ts";
@@ -37,6 +38,7 @@ import { importedRecord, withoutIgnoredOptions } from "./imported-record.ts";
 import { createExtractedFiles, type ExtractedFiles } from "./settings/extracted-files.ts";
 import { missingAddressCodes, missingClients } from "./report/firewalls.ts";
 import { printQuestion } from "./report/question.ts";
+import { findUnsafeValues, markUnsafeValues } from "./report/unsafe-values.ts";
 import { withoutStopped } from "./roles/stopped-services.ts";
 import { compareNames } from "../../compiler/link/names/collapse-ranges.ts";
 import { hostsUsedBy, isLocalOn } from "./nodes/host-names.ts";
@@ -59,6 +61,8 @@ export interface ImportResult extends Pick<Analysis, "diagnostics" | "allowed"> 
   readonly files: readonly NewFile[];
   /** Questions for the user. The cluster file has them as `TODO` comments. */
   readonly questions: readonly string[];
+  /** The number of unsafe values that the cluster file keeps. Each has a `TODO` comment. */
+  readonly unsafeValues: number;
   /** Says which nodes have settings that no running process confirms. */
   readonly unconfirmed: string | undefined;
   /** The names of invalid settings, whose new values depend on the user's answers. */
@@ -120,7 +124,12 @@ export function importNodes(
     const candidate = write(other);
     if (hasFewerProblems(candidate, best)) best = candidate;
   }
-  const { header, files, complete, text, analysis, questions, invalidNames } = best;
+  const { header, files, complete, analysis, questions, invalidNames } = best;
+  // The analysis has the source without its invalid settings, and so different positions.
+  const input = clusterFileOf(best.text, targets, files, pem);
+  const linked = linkClusterFile(input);
+  const unsafe = linked === undefined ? [] : findUnsafeValues(linked);
+  const text = tryToFormat(markUnsafeValues(unsafe, input.main.source));
 
   const { deployed, comparison } = compareWithHosts(cluster, analysis, targets);
   return {
@@ -128,6 +137,7 @@ export function importNodes(
     text: header.firewall === "nftables" ? text + missingClients : text,
     files: files.all(),
     questions: [...complete.questions, ...questions].map(printQuestion),
+    unsafeValues: unsafe.length,
     unconfirmed: header.unconfirmed,
     invalidSettingNames: invalidNames,
     replacedNames: replacedNames(cluster),

@@ -36,9 +36,6 @@ export function writeSource(cluster: ImportedCluster, header: Header, settings: 
   return text.replaceAll(/\n{3,}/g, "\n\n");
 }
 
-const withoutFirewall =
-  "# Import didn't find mesosc's firewall. If nothing else restricts the ports, see `mesosc explain firewall`.\n";
-
 function writeHeader({ name, platform, firewall, versions, ssh = {}, questions, unconfirmed }: Header): string {
   const settings: SettingEntry[] = [["os", toWordOrString(platform)]];
   if (firewall !== undefined) settings.push(["firewall", wordOf(firewall)]);
@@ -47,7 +44,7 @@ function writeHeader({ name, platform, firewall, versions, ssh = {}, questions, 
     if (value !== undefined) settings.push([`ssh ${key}`, toWordOrString(String(value))]);
   const comments = questions.map((question) => `# TODO: ${printQuestion(question)}\n`).join("");
   const note = unconfirmed === undefined ? "" : `# ${unconfirmed}\n`;
-  return `${note}${firewall === "none" ? withoutFirewall : ""}${comments}cluster ${writeValue(toWordOrString(name))}${writeBlock(settings)}\n\n`;
+  return `${note}${comments}cluster ${writeValue(toWordOrString(name))}${writeBlock(settings)}\n\n`;
 }
 
 /** Groups the nodes that one line can declare: their names differ only in numbers, and they have the same block. */

@@ -23,6 +23,7 @@ import { nodesOf } from "./cluster-nodes.ts";
 import type { InferredHost } from "./read-host.ts";
 import { zooCfgVirtualPath } from "./recognize.ts";
 import type { UserFiles } from "./user-files.ts";
+import { linesIn } from "./server-lines.ts";
 import { askAboutSharedHost } from "./shared-hosts.ts";
 
 /** Imports the first cluster, and adds a question that names the others. */
@@ -51,6 +52,7 @@ export function importLooseFiles(
       withoutPlaceholderHosts(withoutUnknownInstallation(withUnconfirmedPackaging(daemon))),
     ),
   }));
+  if (shared.length + templates.length === 0) questions.push(...askAboutAddresses(located, nodes));
   // Servers that share a host get new ones, and a template doesn't name its hosts. Either way, there is no deployed state.
   return importNodes({ nodes, questions, hasNewHosts: shared.length + templates.length > 0 }, options);
 }
@@ -102,6 +104,30 @@ function withListedAddresses(
     }
   }
   return result;
+}
+
+/** A container's name resolves only in its own network, and the node of a standalone server is named after a directory or a file. */
+function askAboutAddresses(
+  located: ReadonlyMap<InferredHost, ImportedNode>,
+  nodes: readonly ImportedNode[],
+): readonly Question[] {
+  const containers = new Set(
+    [...located].flatMap(([host, { name }]) => (host.containerName === undefined ? [] : name)),
+  );
+  const isStandalone = ({ target, options }: ImportedDaemon): boolean =>
+    target.role === "ensemble" && linesIn(options).length === 0;
+  const names = nodes
+    // An IP address or a qualified name is meant for other hosts.
+    .filter(({ address = "" }) => !/[.:]/.test(address))
+    .filter(({ name, daemons }) => containers.has(name) || daemons.every(isStandalone))
+    .map(({ name }) => name);
+  if (names.length === 0) return [];
+  return [
+    {
+      text: `At which address do other hosts reach ${joinNames(names)}? The name comes from a service or a path. Assumed that it is a host's name too.`,
+      help: "If that is wrong, add `at ADDRESS` to its `node` line.",
+    },
+  ];
 }
 
 function isTemplate({ servers, majorityLines }: InferredEnsemble): boolean {

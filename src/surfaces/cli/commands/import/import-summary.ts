@@ -1,7 +1,6 @@
 // Prints what `import` read and wrote, and how the result differs from the original configuration.
 import { hasServerId } from "../../../../compiler/record/server-line.ts";
 import { groupBy } from "../../../../support/group-by.ts";
-import defaultRecommended from "../../../../compiler/checks/options/default-recommended.ts";
 import syncUnsafe from "../../../../compiler/checks/zookeeper/sync-unsafe.ts";
 import type { Palette } from "../../../../compiler/diagnostics/palette.ts";
 import { escapeControls } from "../../../../compiler/diagnostics/escape-controls.ts";
@@ -105,9 +104,9 @@ function printOtherMembers({ otherMembers }: ImportResult): readonly string[] {
   ];
 }
 
-function printSuggestions({ diagnostics }: ImportResult): readonly string[] {
-  const count = diagnostics.filter(({ code }) => code.code === defaultRecommended.code).length;
-  const lines = count === 0 ? [] : [`\`mesosc check\` suggests a safer default for ${pluralize(count, "setting")}`];
+function printSuggestions({ diagnostics, unsafeValues }: ImportResult): readonly string[] {
+  const kept = `kept ${pluralize(unsafeValues, "unsafe value")}; the TODO comments in the cluster file name the safe choices`;
+  const lines = unsafeValues === 0 ? [] : [kept];
   if (diagnostics.some(({ code }) => code.code === syncUnsafe.code))
     lines.push("the ensemble can lose data; `mesosc explain sync-unsafe` describes how to prevent that");
   return lines;
