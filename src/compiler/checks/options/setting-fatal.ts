@@ -22,6 +22,8 @@ framework marathon on m[1..2] { leader_proxy_max_open_connections = 100 }
   good: ["= 100", "= 128"],
   *checkRole(role, cluster) {
     for (const { setting, member, caution, span } of cautionsOf(role, "fatal")) {
+      // The readers report an address without its port, because only they can tell where else the port may come from.
+      if (setting.option.name === "clientPortAddress" && existingFilesAt(role) !== undefined) continue;
       const message = `${subjectOf(setting, role)} ${caution.why}`;
       const help = targetAdvice(cluster, member, caution.help);
       yield unlessSetByJvm(member, { span, message, help }, optionsRuledOut(caution));
