@@ -40,6 +40,7 @@ scenario("a restore stops no server if the servers can't reach each other", { ba
   assertFailed(result);
   assert.include(result.output, "couldn't form a quorum");
   await assertUntouched(run.servers, before);
+  for (const host of run.servers) await shell(host, "nft delete table inet other");
 });
 
 scenario(

@@ -16,11 +16,11 @@ ensemble main on z[1..3]`;
 const encoded = (heap: string): string => `=${Buffer.from(`FLAGS=-Xmx${heap}`).toString("base64")}`;
 
 /** `heap` was set by hand on z2. */
-function answer(host: string, command: string, heap: string): string {
+function answer(host: string, command: string, heap: string, more: readonly string[]): string {
   if (command === "drift") return `drift public 0 ${[heap, "1g", "1g"].map(encoded).join(" ")} /etc/environment\nend`;
   const isEdited = heap !== "" && host === "z2";
   const facts = [`status ${host === "z1" ? "leading" : "working"}`, "lock held", "clock b 1", "pid 1", "data present"];
-  const report = [...facts, "end"].map((fact) => `report zookeeper ${fact}`);
+  const report = [...facts, ...more, "end"].map((fact) => `report zookeeper ${fact}`);
   if (command === "change" && isEdited) report.unshift("replaced /etc/environment");
   if (command !== "gather") return report.join("\n");
   const hosts = [1, 2, 3].map((number) => `machine prod 1 z${number} 192.0.2.${number}`);
@@ -38,7 +38,7 @@ async function startAdapter() {
   const send = (message: ToExecutor): boolean => python.stdin.write(`${JSON.stringify(message)}\n`);
   const lines = createInterface({ input: python.stdout })[Symbol.asyncIterator]();
 
-  async function run(start: Partial<StartMessage>, { interruptAt = "", heap = "" } = {}) {
+  async function run(start: Partial<StartMessage>, { interruptAt = "", heap = "", facts = [] as string[] } = {}) {
     send({ type: "start", project: join(folder, "out"), operation: "rollout", parallel: 100, variables: {}, ...start });
     const commands: string[] = [];
     let preflights = 0;
@@ -54,7 +54,13 @@ async function startAdapter() {
       commands.push(command);
       if (input.includes("requirements()")) preflights++;
       if (command === interruptAt) send({ type: "interrupt" });
-      send({ type: "reply", id: message.id, status: 0, stdout: answer(message.host, command, heap), stderr: "" });
+      send({
+        type: "reply",
+        id: message.id,
+        status: 0,
+        stdout: answer(message.host, command, heap, facts),
+        stderr: "",
+      });
     }
   }
   return { python, run };
@@ -82,6 +88,14 @@ describe.skipIf(lacks("python3"))("the SSH adapter", () => {
     });
     const { summary } = await run({ approval }, { heap: "4g" });
     expect(summary).toContain("Replaced on z2, and archived there in /var/lib/mesosc/replaced: /etc/environment");
+  });
+
+  test("keeps an approval although a log can no longer be checked, as while a server restarts", async () => {
+    const { run } = await startAdapter();
+    const start = { variables: { full_restart: "zookeeper" } };
+    const [checked, unchecked] = [await run(start), await run(start, { facts: ["log-writes unknown"] })];
+    expect(unchecked.review?.steps[0]?.details.join()).toContain("not checked: failed writes");
+    expect(unchecked.review?.approval).toBe(checked.review?.approval);
   });
 
   test("takes over the lock on request, even without other steps", async () => {

@@ -91,7 +91,8 @@ def service_entries(cluster: Cluster, work: Work) -> list[Entry]:
         # A resync replaces a member's data with a copy from the others. It stops the service first, so even a start is a restart.
         action = step.action if step.host_set.isdisjoint(step.resync) else "restart"
         # The step without a service removes leftovers: services that the cluster file no longer declares.
-        entry = Entry(action, step.service or "leftovers", hosts, step.text, details, required, index)
+        caveats = tuple(describe_unchecked(cluster, step)) if hosts and not work.is_restore else ()
+        entry = Entry(action, step.service or "leftovers", hosts, step.text, details, required, index, caveats=caveats)
         result.append(replace(entry, diverged_groups=(step.group,)) if spreading else entry)
         is_paused = is_paused or bool(step.clients) or hosts != step.hosts
     return result
@@ -183,6 +184,9 @@ def event(cluster: Cluster, work: Work, *, is_review: bool) -> ReviewEvent:
         )
         for number, entry in enumerate(work.entries, 1)
     ]
+    approval = _approval(cluster, work.checkout, steps, work.consents)
+    for step, entry in zip(steps, work.entries):
+        step["details"] += entry.caveats
     cut_off = master_connections.cut_off(cluster, cluster.plan.masters.service)
     return ReviewEvent(
         type="review",
@@ -201,7 +205,7 @@ def event(cluster: Cluster, work: Work, *, is_review: bool) -> ReviewEvent:
         consents=work.consents,
         # How messages refer to each step of `mesosc plan`. If only the second of two remains: ["the rollout", "step 1"].
         citations=clients.citations(cluster.plan, work, omitted="the rollout"),
-        approval=_approval(cluster, work.checkout, steps, work.consents),
+        approval=approval,
     )
 
 
@@ -261,8 +265,6 @@ def _effects(cluster: Cluster, work: Work, step: Step, hosts: Sequence[str]) -> 
     if hosts and (step.leftovers or differs_from_plan):
         yield f"this run: {listed(hosts)}"
     yield from install_lines(cluster, work, step, hosts)
-    if hosts and not work.is_restore:
-        yield from describe_unchecked(cluster, step)
     if saving := [host for host in hosts if work.saves_log(step, host)]:
         yield f"backs up the replicated log on {listed(saving)}"
     if saving := [host for host in hosts if removals.backed_up_at_stop(cluster, step, host)]:

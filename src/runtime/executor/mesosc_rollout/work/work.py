@@ -34,6 +34,8 @@ class Entry:
     """For node-level files: a short form of `text`, with only the verb and the hosts."""
     diverged_groups: tuple[str, ...] = ()
     """The ensembles whose servers disagree, so that one of the `consents` is to the risk of spreading the wrong data."""
+    caveats: tuple[str, ...] = ()
+    """Further details, which depend on the members' health at this moment. An approval doesn't cover them."""
 
 
 @dataclass(frozen=True)
