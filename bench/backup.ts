@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { compile } from "../src/surfaces/library/api.ts";
-import { median, medianRatio, printRatio, printRow } from "./measure.mjs";
+import { median, medianRatio, printRatio, printRow } from "./measure.ts";
 
 interface Shape {
   readonly name: string;

@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { median, medianRatio, printRatio, printRow } from "./measure.mjs";
+import { median, medianRatio, printRatio, printRow } from "./measure.ts";
 
 const rounds = Number(process.argv[2] ?? 5);
 const mesosc = join(import.meta.dirname, "../dist/mesosc.js");

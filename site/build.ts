@@ -3,7 +3,7 @@ import { cpSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import esbuild from "esbuild";
 import MiniSearch from "minisearch";
-import { forBrowsers } from "../scripts/browser.mjs";
+import { forBrowsers } from "../scripts/browser.ts";
 import { searchOptions } from "./client/search-index.ts";
 import { guides } from "./guides.ts";
 import { home } from "./home.ts";

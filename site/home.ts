@@ -41,7 +41,7 @@ ${await playground("home")}
 <li><h2>Deploying is optional</h2><p>Deliver the files with your own tools, or let <code>mesosc apply</code> roll them out over SSH, with health checks and rollbacks. <a href="guides/production.html">ZooKeeper</a>, <a href="guides/mesos-deploy.html">Mesos</a></p></li>
 </ul>
 <section class="start"><h2 id="install">Install mesosc</h2>
-<p>You need Node 20.11 or newer, and <code>~/.local/bin</code> on your <code>PATH</code>. In a clone of the repository:</p>
+<p>You need Node.js 26 or newer, and <code>~/.local/bin</code> on your <code>PATH</code>. In a clone of the repository:</p>
 ${codeBlock(install, "sh")}
 <p>You can also <a href="guides/setup.html#without-a-clone">install it without a clone</a>.</p></section>`,
   };

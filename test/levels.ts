@@ -180,7 +180,7 @@ const areaParts: readonly Part[] = [
       `${host}/{copies,rollout}/**`,
       ...backupScript,
       "{editors/vscode,test/integration/simulators}/**",
-      "{package.json,scripts/build.mjs,scripts/launcher/**}",
+      "{package.json,scripts/build.ts,scripts/launcher/**}",
     ],
     include: [
       ...slowIntegrationTests,

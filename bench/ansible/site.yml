@@ -8,7 +8,6 @@
     # Skips interpreter discovery, which could also find a slow wrapper such as a pyenv shim.
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
     root: "{{ output }}/{{ inventory_hostname }}"
-    host_scripts: "{{ playbook_dir }}/../../targets/runtime/host"
     services: "{{ query('vars', *(group_names | map('regex_replace', '$', '_service'))) }}"
     common_parents: [etc/default, etc/mesosc/lib, etc/systemd/system/multi-user.target.wants]
   tasks:
@@ -37,9 +36,9 @@
       loop: "{{ services | selectattr('guard', 'defined') }}"
       loop_control: { label: "{{ item.name }}" }
 
-    - name: Render the library of the guards
-      ansible.builtin.template:
-        { src: guard-library.sh.j2, dest: "{{ root }}/etc/mesosc/lib/start-guard.sh", mode: "0644" }
+    - name: Copy the libraries of the guards
+      ansible.builtin.copy: { src: "{{ libraries }}/{{ item }}", dest: "{{ root }}/etc/mesosc/lib/", mode: "0644" }
+      loop: "{{ services | map(attribute='libraries') | flatten | unique }}"
 
     - name: Render units
       ansible.builtin.template:

@@ -19,8 +19,9 @@ zookeeper_service:
   description: ZooKeeper
   user: zookeeper
   java: true
-  environment: ['Environment="JMXLOCALONLY=true"']
-  directories: /var/lib/zookeeper /var/log/zookeeper
+  environment: ['Environment="JMXDISABLE=true"', 'Environment="JMXLOCALONLY=true"']
+  directories: [/var/lib/zookeeper, /var/log/zookeeper]
+  libraries: [start-guard.sh, zookeeper-java-agent.sh]
   logs: /var/log/zookeeper
   command: /usr/share/zookeeper/bin/zkServer.sh start-foreground /etc/zookeeper/conf/zoo.cfg
   guard:
@@ -48,7 +49,8 @@ master_service:
   name: mesos-master
   description: Mesos master
   after: [zookeeper]
-  directories: /var/lib/mesos /var/log/mesos
+  directories: [/var/lib/mesos, /var/log/mesos]
+  libraries: [start-guard.sh]
   logs: /var/log/mesos
   command: /usr/bin/mesos-init-wrapper master
   zk_variable: ZK
@@ -74,7 +76,8 @@ master_service:
 agent_service:
   name: mesos-slave
   description: Mesos agent
-  directories: /var/lib/mesos /var/log/mesos
+  directories: [/var/lib/mesos, /var/log/mesos]
+  libraries: [start-guard.sh]
   logs: /var/log/mesos
   command: /usr/bin/mesos-init-wrapper slave
   keeps_children: true
@@ -114,6 +117,7 @@ marathon_service:
     - EnvironmentFile=/etc/default/marathon
   command: /usr/share/marathon/bin/marathon
   restart_delay: 5
+  libraries: []
   parents: []
   templates:
     - { src: marathon.j2, dest: etc/default/marathon }

@@ -70,14 +70,14 @@ const helper = (name: string): string => `${process.execPath} ${join(import.meta
 
 /** The same script, on links with a round trip of this many milliseconds. */
 export function onSlowLink({ folder }: Controller, milliseconds: number, script: string): string {
-  return withSsh(folder, (ssh) => `${ssh} -o 'ProxyCommand=${helper("slow-link.mjs")} %h %p ${milliseconds}'`, script);
+  return withSsh(folder, (ssh) => `${ssh} -o 'ProxyCommand=${helper("slow-link.ts")} %h %p ${milliseconds}'`, script);
 }
 
 /** Counting takes CPU time, so this run isn't timed. */
 export async function measureTraffic(controller: Controller, script: string): Promise<Traffic> {
   const file = join(controller.folder, "traffic");
   writeFileSync(file, "");
-  await controller.time(withSsh(controller.folder, (ssh) => `${helper("counting-ssh.mjs")} ${file} ${ssh}`, script));
+  await controller.time(withSsh(controller.folder, (ssh) => `${helper("counting-ssh.ts")} ${file} ${ssh}`, script));
   const rows = readFileSync(file, "utf8").trimEnd().split("\n");
   const sum = (column: number): number => rows.reduce((total, row) => total + Number(row.split(" ")[column]), 0);
   return { bytes: sum(0), roundTrips: sum(1) };

@@ -2,8 +2,8 @@
 import { join, resolve } from "node:path";
 import { missingIn, beginRun, endRun, enterRun } from "../../test/helpers/test-run.ts";
 import { lacks, rollouts } from "../../test/helpers/needs.ts";
-import { previousRelease } from "../release.mjs";
-import { median, printRatio, printRow } from "../measure.mjs";
+import { previousRelease } from "../release.ts";
+import { median, printRatio, printRow } from "../measure.ts";
 import { applyDriver, playbookDriver, type Driver } from "./controller.ts";
 import { hostCount, measurePreflight, type Times } from "./preflight.ts";
 import { measureRestarts, slowRoundTrip, type Restart, type Round } from "./restart.ts";

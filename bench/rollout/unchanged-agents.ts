@@ -75,7 +75,7 @@ export async function measureUnchangedApply(mesosc: string): Promise<ApplyResult
   }
   printProgress("measuring memory");
   // Sampling takes CPU time, so it has a run of its own.
-  await controller.time(`"${process.execPath}" "${import.meta.dirname}/peak-memory.mjs" ${driver.run} >peak`);
+  await controller.time(`"${process.execPath}" "${import.meta.dirname}/peak-memory.ts" ${driver.run} >peak`);
   const { bytes } = await measureTraffic(controller, driver.run);
   await closeLabs();
   return { rounds, megabytes: Number(read("peak")), bytesPerHost: bytes / (agentCount + 1) };

@@ -25,5 +25,5 @@ export function usesBuild(testFiles: readonly string[]): boolean {
 }
 
 export function build(): void {
-  execFileSync(process.execPath, [join(root, "scripts/build.mjs")], { stdio: "inherit" });
+  execFileSync(process.execPath, [join(root, "scripts/build.ts")], { stdio: "inherit" });
 }

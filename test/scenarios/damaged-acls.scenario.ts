@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { assert, expect } from "vitest";
-import { programOf } from "../../bench/release.mjs";
+import { programOf } from "../../bench/release.ts";
 import type { Node } from "../e2e/boot/node.ts";
 import { leaderOf } from "../e2e/boot/zookeeper.ts";
 import { follow } from "../helpers/manual.ts";

@@ -1,6 +1,6 @@
 // The log disks of all servers fill up under services that mesosc 0.12 has deployed, and that don't exit at the error.
 import { assert } from "vitest";
-import { programOf } from "../../bench/release.mjs";
+import { programOf } from "../../bench/release.ts";
 import type { Node } from "../e2e/boot/node.ts";
 import { leaderOf } from "../e2e/boot/zookeeper.ts";
 import { assertFailed, assertSucceeded, assertUntouched, untilServing } from "./harness/assertions.ts";

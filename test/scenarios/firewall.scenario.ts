@@ -1,6 +1,6 @@
 // The firewall on booted hosts, with the real nftables. The controller runs the workload and `status`.
 import { assert } from "vitest";
-import { programOf } from "../../bench/release.mjs";
+import { programOf } from "../../bench/release.ts";
 import { quickJava } from "../helpers/java.ts";
 import type { Node } from "../e2e/boot/node.ts";
 import { assertFailed, assertFinishes, assertSucceeded, assertUntouched, untilServing } from "./harness/assertions.ts";

@@ -11,12 +11,11 @@ import { fromConda, installed } from "../integration/compiler/clients/products.t
 const root = join(import.meta.dirname, "../..");
 const registry = { NODE_EXTRA_CA_CERTS: process.env["REGISTRY_CA_CERTS"] ?? "" };
 
-/** A shell with Node 24 and this version of npm, in a clone of the last commit. Global packages go to `~/.local`. */
+/** A shell with this version of npm, in a clone of the last commit. Global packages go to `~/.local`. */
 function newUser(npmVersion: string) {
-  const node = fromConda("nodejs", "24.16.0");
   const download = `NODE_EXTRA_CA_CERTS=$REGISTRY_CA_CERTS npm install --no-audit --prefix "$1" npm@${npmVersion}`;
   const npm = installed("npm", download);
-  assert(node !== undefined && npm !== undefined, "npm can't be downloaded");
+  assert(npm !== undefined, "npm can't be downloaded");
   const home = temporaryFolder();
   const folder = join(home, "mesosc");
   expect(run("git", ["clone", "--quiet", "--depth=1", `file://${root}`, folder]).status).toBe(0);
@@ -24,7 +23,7 @@ function newUser(npmVersion: string) {
   const environment = {
     ...registry,
     HOME: home,
-    PATH: `${npm}/node_modules/.bin:${node}/bin:${process.env["PATH"]}`,
+    PATH: `${npm}/node_modules/.bin:${process.env["PATH"]}`,
     MESOSC_URL: `git+file://${folder}`,
     npm_config_cache: setting("cache"),
     npm_config_userconfig: setting("userconfig"),

@@ -1,6 +1,6 @@
 // Every port that a Mesos cluster with an app and a pod listens on, probed from z6, which no cluster file declares.
 import { assert, describe, expect, it } from "vitest";
-import { programOf } from "../../bench/release.mjs";
+import { programOf } from "../../bench/release.ts";
 import { requestJson } from "../e2e/boot/http.ts";
 import { leadingMarathon, runApp } from "../e2e/boot/marathon.ts";
 import { leadingMaster } from "../e2e/boot/mesos.ts";

@@ -1,6 +1,6 @@
 // Routine work and a restore on hosts that the previous release has deployed.
 import { beforeAll, describe, expect, it } from "vitest";
-import { previousRelease } from "../../bench/release.mjs";
+import { previousRelease } from "../../bench/release.ts";
 import { prepareE2eSuite } from "../e2e/boot/e2e-cluster.ts";
 import { lacks, rollouts } from "../helpers/needs.ts";
 import { waitFor } from "./harness/hosts.ts";

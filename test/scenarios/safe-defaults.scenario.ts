@@ -1,6 +1,6 @@
 // Upgrades of ensembles that mesosc 0.11.0 deployed with its defaults, under which a tarball runs as root with remote JMX.
 import { expect, it } from "vitest";
-import { programOf } from "../../bench/release.mjs";
+import { programOf } from "../../bench/release.ts";
 import { closeLabs } from "../e2e/boot/lab.ts";
 import type { Node } from "../e2e/boot/node.ts";
 import { quickJava } from "../helpers/java.ts";

@@ -1,4 +1,4 @@
-// Basic types for the files under targets/. The tags become schema constraints (scripts/schemas.mjs).
+// Basic types for the files under targets/. The tags become schema constraints (scripts/schemas.ts).
 
 /**
  * @minLength 1

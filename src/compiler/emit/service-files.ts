@@ -82,7 +82,6 @@ function digestOfBundle(tree: NodeTree, bundle: Bundle): string {
 }
 
 export function withFileDigests(node: NodeRecord, digests: FileDigests): NodeRecord {
-  // In Node 20, a spread that adds a property gives each result its own hidden class, which slows down every reader.
-  const services = node.services.map((service) => Object.assign({}, service, { files: digests.get(service.name) }));
+  const services = node.services.map((service) => ({ ...service, files: digests.get(service.name) }));
   return { ...node, services };
 }

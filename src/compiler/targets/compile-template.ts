@@ -1,5 +1,5 @@
 // Compiles templates with Handlebars, and restricts them to values, `each`, `if` and `unless`.
-// The bundles load this module only for users' templates: scripts/templates.mjs precompiles the built-in ones.
+// The bundles load this module only for users' templates: scripts/templates.ts precompiles the built-in ones.
 import Handlebars from "handlebars";
 import { memoize } from "../../support/memoize.ts";
 import type { Template } from "./target.ts";

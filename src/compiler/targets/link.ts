@@ -174,8 +174,7 @@ function linkOption(
   else if (row.environment === null) delete row.environment;
   if (row.shape !== undefined || row.type === "resources") row.shapes = shapes;
   if ((fileUrls[row.name] ?? fileUrls["*"]) !== undefined) row.takesFileUrl = true;
-  // In Node 20, a spread would give each result its own hidden class, which slows down every reader.
-  return (numbers !== undefined && isNumeric(row) ? Object.assign({}, numbers, row) : row) as OptionFacts;
+  return (numbers !== undefined && isNumeric(row) ? { ...numbers, ...row } : row) as OptionFacts;
 }
 
 function variableName(name: string): string {

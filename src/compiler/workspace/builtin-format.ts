@@ -1,5 +1,5 @@
 // The format of the built-in data when mesosc runs from its sources.
-// The build compiles the YAML to JSON and replaces this module (scripts/targets.mjs), so the bundles parse no YAML.
+// The build compiles the YAML to JSON and replaces this module (scripts/targets.ts), so the bundles parse no YAML.
 import { parseYaml } from "../targets/parse-yaml.ts";
 import type { DataFormat } from "../targets/read-folder.ts";
 

@@ -5,18 +5,21 @@ import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { errors, type Locator, type Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest";
-import { packageExtension } from "../../../editors/vscode/package.mjs";
+import { packageExtension } from "../../../scripts/extension.ts";
 import { visit, type Visit } from "../../helpers/browser.ts";
 import { temporaryFolder } from "../../helpers/folder.ts";
 import { waitTimeout } from "../../helpers/timeouts.ts";
 import { composeFile, zooCfg } from "../../helpers/daemon-files.ts";
 import { lacks } from "../../helpers/needs.ts";
+import { fromConda } from "../compiler/clients/products.ts";
 
 const root = join(import.meta.dirname, "../../..");
 const installation = join(root, "node_modules/.cache/vscode/node_modules/code-server");
 const program = join(installation, "out/node/entry.js");
 const walkthrough = readFileSync(join(root, "fixtures/walkthrough/cluster.mesos"), "utf8");
-const isInstalled = !lacks("chromium", "vscode");
+/** VS Code runs the language server on its own Node.js, which is older than mesosc's. */
+const nodeHome = lacks("chromium", "vscode") ? undefined : fromConda("nodejs", "24");
+const node = join(nodeHome ?? "", "bin/node");
 
 /** Each test has its own file. The tests share a window, because opening one takes longer than running them. */
 const clusters = {
@@ -49,7 +52,7 @@ const settings = {
   "workbench.startupEditor": "none",
 };
 
-describe.skipIf(!isInstalled)("VS Code", () => {
+describe.skipIf(nodeHome === undefined)("VS Code", () => {
   let server: Visit;
   let page: Page;
   let folder: string;
@@ -64,10 +67,10 @@ describe.skipIf(!isInstalled)("VS Code", () => {
     // The other built-in extensions would only slow down the start.
     cpSync(join(installation, "lib/vscode/extensions/yaml"), join(own, "builtin/yaml"), { recursive: true });
     start.push("--builtin-extensions-dir", join(own, "builtin"));
-    execFileSync(process.execPath, [...start, "--install-extension", join(own, "mesosc.vsix")], { env, stdio: "pipe" });
+    execFileSync(node, [...start, "--install-extension", join(own, "mesosc.vsix")], { env, stdio: "pipe" });
     const serving = "--bind-addr 127.0.0.1:0 --auth none --disable-workspace-trust --disable-update-check".split(" ");
     const serve = () =>
-      visit(spawn(process.execPath, [...start, ...serving], { env, stdio: ["ignore", "pipe", "ignore"] }));
+      visit(spawn(node, [...start, ...serving], { env, stdio: ["ignore", "pipe", "ignore"] }));
     // The server exits if its child process takes more than ten seconds to start.
     server = await vi.waitFor(serve, { timeout: waitTimeout, interval: 1000 });
     folder = temporaryFolder({}, (remove) => removals.push(remove));

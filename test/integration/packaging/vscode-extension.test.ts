@@ -5,7 +5,7 @@ import { pathToFileURL } from "node:url";
 import { unzipSync } from "fflate";
 import { expect, onTestFinished, test, vi } from "vitest";
 import manifest from "../../../editors/vscode/package.json" with { type: "json" };
-import { packageExtension } from "../../../editors/vscode/package.mjs";
+import { packageExtension } from "../../../scripts/extension.ts";
 import { temporaryFolder } from "../../helpers/folder.ts";
 import { waitTimeout } from "../../helpers/timeouts.ts";
 import { run } from "../../helpers/installed.ts";

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { Ajv } from "ajv";
 import { unzipSync } from "fflate";
 import { describe, expect, test } from "vitest";
-import { packageExtension } from "../../../editors/vscode/package.mjs";
+import { packageExtension } from "../../../scripts/extension.ts";
 import { commandNames } from "../../../src/surfaces/lsp/commands.ts";
 import { tokenTypes } from "../../../src/surfaces/lsp/tokens.ts";
 import { validComponents } from "../../helpers/bill-of-materials.ts";

@@ -166,7 +166,7 @@ export function createStub({ folder, open, settings = {}, isTrusted = true }: St
   const logging = ["append", "appendLine", "trace", "debug", "info", "warn", "error"];
   const outputChannel = Object.fromEntries(logging.map((name) => [name, write]));
   const stub = {
-    version: "1.91.0",
+    version: "1.150.0",
     Uri,
     Position: recordClass("line", "character"),
     Range: recordClass("start", "end"),

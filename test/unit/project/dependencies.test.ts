@@ -24,7 +24,7 @@ test("every imported package is declared", () => {
   const declared = new Set([manifest.name, "vscode", ...Object.keys(manifest.devDependencies)]);
   const files = find("{bench,docs,editors,fixtures,grammar,scripts,site,src,test}/**/*.{,c,m}{j,t}s");
   const imports = files.flatMap((file) => packagesImportedBy(file).map((name) => ({ file, name })));
-  expect(imports).toContainEqual({ file: "scripts/build.mjs", name: "esbuild" });
+  expect(imports).toContainEqual({ file: "scripts/build.ts", name: "esbuild" });
   expect(imports.filter(({ name }) => !declared.has(name))).toEqual([]);
 });
 

@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import fastGlob from "fast-glob";
 import { expect, test } from "vitest";
-import { formatted } from "../../../scripts/format.mjs";
+import { formatted } from "../../../scripts/format.ts";
 import { groups } from "../../../site/guides.ts";
 import { guides, manualPages, pages, withCurrentOutput } from "../../helpers/doc-pages.ts";
 import { mesosc } from "../../helpers/cli.ts";

@@ -121,7 +121,7 @@ test("the cluster's diagnostics are only information", async () => {
 test("the walkthrough prints the notices and the derived values, and its suggestions work", async () => {
   const out = `${temporaryFolder()}/out`;
   const shell = shellIn({ folder: `${folder}/../..` });
-  const { exit, output } = await shell(`node scripts/walkthrough.mjs ${out}`);
+  const { exit, output } = await shell(`node scripts/walkthrough.ts ${out}`);
   expect(exit).toBe(0);
   expectGolden("walkthrough/output.txt", output.replaceAll(out, "out"));
   const [, file = "", command = ""] = /^Open: (.*)\nTry: (.*)/m.exec(output) ?? [];

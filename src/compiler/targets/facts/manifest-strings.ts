@@ -1,4 +1,4 @@
-// Paths and other strings in manifests. The tags become constraints in the schemas (scripts/schemas.mjs).
+// Paths and other strings in manifests. The tags become constraints in the schemas (scripts/schemas.ts).
 
 /**
  * A string that can contain placeholders such as `{prefix}` and `{setting:work_dir}`.

@@ -362,7 +362,7 @@ function reasonOf(error: NodeJS.ErrnoException, limits: Limits): ProbeFailure {
       proves: "tls server",
     };
   if (message.includes("wrong version number")) return { why: "it doesn't speak TLS", skipsRemainingRequests: false };
-  // Node 24 appends advice about its own flags.
+  // Node appends advice about its own flags.
   const [problem = ""] = message.split(/[\n;]/);
   if (/^(ERR_TLS_CERT|CERT_|DEPTH_|SELF_|UNABLE_)/.test(code))
     return { why: `TLS: ${problem}`, skipsRemainingRequests: false, proves: "tls server" };

@@ -114,7 +114,7 @@ test.skipIf(lacks("java"))("the agent's jar is the result of compiling its sourc
   const root = join(import.meta.dirname, "../../../..");
   const generated = "targets/runtime/host/exit/jar.generated.sh";
   // The generator keeps the file that it is given if its header is current, so it gets a missing one.
-  const compile = `import("${root}/scripts/java-classes.mjs").then((all) => console.log(all.javaClassFiles["${generated}"]("missing")))`;
+  const compile = `import("${root}/scripts/java-classes.ts").then((all) => console.log(all.javaClassFiles["${generated}"]("missing")))`;
   const compiled = run("env", ["PATH=/usr/lib/jvm/default-java/bin", process.execPath, "-e", compile]).stdout;
   const digestOf = (code: string): string => run("sh", ["-c", `${code}\nprint_agent_jar | sha256sum`]).stdout;
   expect(compiled).toContain("print_agent_jar");

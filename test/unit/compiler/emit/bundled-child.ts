@@ -7,7 +7,7 @@ export function bundleChild(folder: string): string {
   const outfile = join(folder, "child.mjs");
   const banner = { js: `import { createRequire } from "node:module"; const require = createRequire(import.meta.url);` };
   const entryPoints = [join(import.meta.dirname, "child.ts")];
-  // As in scripts/build.mjs: its default build can't be bundled.
+  // As in scripts/build.ts: its default build can't be bundled.
   const alias = { "jsonc-parser": "jsonc-parser/lib/esm/main.js" };
   buildSync({ entryPoints, alias, bundle: true, platform: "node", format: "esm", outfile, banner, logLevel: "error" });
   return outfile;

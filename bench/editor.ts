@@ -1,0 +1,89 @@
+// Measures the language server as an editor uses it: types a character in a cluster file, and waits for diagnostics.
+import assert from "node:assert";
+import { spawn } from "node:child_process";
+import { mkdirSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { pathToFileURL } from "node:url";
+import {
+  createMessageConnection,
+  StreamMessageReader,
+  StreamMessageWriter,
+  type PublishDiagnosticsParams,
+  type Range,
+} from "vscode-languageserver/node";
+import { racksOf } from "./cluster.ts";
+
+const warmUp = 20;
+const measured = 100;
+
+/** The 95th percentile of the milliseconds from a keystroke to its diagnostics, without the server's debounce delay. */
+export async function measureKeystrokes(mesosc: string, folder: string, racks: number): Promise<number> {
+  const texts = racksOf({ racks });
+  for (const [name, text] of Object.entries(texts)) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), text);
+  }
+  const server = spawn(process.execPath, [mesosc, "lsp", "--stdio"], {
+    env: { ...process.env, MESOSC_LSP_DEBOUNCE: "0" },
+    stdio: ["pipe", "pipe", "inherit"],
+  });
+  const connection = createMessageConnection(
+    new StreamMessageReader(server.stdout),
+    new StreamMessageWriter(server.stdin),
+  );
+  let published: (notification: PublishDiagnosticsParams) => void = () => undefined;
+  connection.onNotification("textDocument/publishDiagnostics", (notification: PublishDiagnosticsParams) =>
+    published(notification),
+  );
+  connection.listen();
+  const workspaceFolders = [{ uri: pathToFileURL(folder).href, name: "racks" }];
+  await connection.sendRequest("initialize", {
+    processId: process.pid,
+    rootUri: null,
+    workspaceFolders,
+    capabilities: {},
+  });
+  await connection.sendNotification("initialized", {});
+
+  const documents = Object.entries(texts)
+    .filter(([name]) => name !== "cluster.mesos")
+    .map(([name, text]) => ({ uri: pathToFileURL(join(folder, name)).href, text, version: 1 }));
+  for (const document of documents) {
+    await connection.sendNotification("textDocument/didOpen", { textDocument: { ...document, languageId: "mesos" } });
+  }
+
+  /** Replaces a range, and waits until the document has errors, or has none. */
+  async function edit(
+    document: (typeof documents)[number],
+    range: Range,
+    text: string,
+    expectsErrors: boolean,
+  ): Promise<number> {
+    const done = new Promise<void>((resolve) => {
+      published = ({ uri, diagnostics }) =>
+        uri === document.uri && diagnostics.some(({ severity }) => severity === 1) === expectsErrors && resolve();
+    });
+    const start = performance.now();
+    const textDocument = { uri: document.uri, version: ++document.version };
+    await connection.sendNotification("textDocument/didChange", { textDocument, contentChanges: [{ range, text }] });
+    await done;
+    return performance.now() - start;
+  }
+
+  const times: number[] = [];
+  for (let round = 0; round < (warmUp + measured) / 2; round++) {
+    const document = documents[(round * 7) % documents.length];
+    assert(document);
+    const line = (round * 31) % document.text.split("\n").length;
+    const [start, end] = [
+      { line, character: 0 },
+      { line, character: 1 },
+    ];
+    // `=` at the start of any line is a syntax error.
+    times.push(await edit(document, { start, end: start }, "=", true), await edit(document, { start, end }, "", false));
+  }
+  await connection.sendRequest("shutdown");
+  await connection.sendNotification("exit");
+  connection.dispose();
+  return times.slice(warmUp).sort((left, right) => left - right)[Math.floor(measured * 0.95)] ?? NaN;
+}

@@ -1,0 +1,385 @@
+// Benchmarks mesosc against peers, lower bounds and its previous release. docs/reference/performance.md describes the method.
+import { execFileSync, spawnSync } from "node:child_process";
+import {
+  lstatSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+  type Stats,
+} from "node:fs";
+import { cpus, tmpdir } from "node:os";
+import { delimiter, dirname, join } from "node:path";
+import { ansibleVersion, requireSameFiles, timePlaybook } from "./ansible.ts";
+import { agentsWithFirewall, clientNetworks, clusterOf, labeledClusterOf, rolesOf, withNewSetting } from "./cluster.ts";
+import { measureKeystrokes } from "./editor.ts";
+import { alternate, median, medianRatio, peakMemory, printRatio, printRow, time, timeAndMemory } from "./measure.ts";
+import { layouts, zooCfg } from "./plain-files.ts";
+import { previousRelease, programOf } from "./release.ts";
+
+const project = join(import.meta.dirname, "..");
+
+const parts: Readonly<Record<string, () => void | Promise<void>>> = {
+  startup: measureStartup,
+  check: measureCheck,
+  "zoo-cfg": measureZooCfg,
+  hosts: measurePlainHosts,
+  compile: measureCompile,
+  json: measureJsonNodes,
+  size: measureOutputSize,
+  editor: measureEditor,
+  plan: measurePlan,
+  since: measureSince,
+  large: measureLargeCluster,
+  baseline: measureBaseline,
+  "ansible-6": () => measureAnsible(6),
+  "ansible-100": () => measureAnsible(100, 50),
+};
+
+const selected = process.argv.slice(2);
+/** Benchmarks that need root, and have their own arguments. */
+const programs = new Map([
+  ["rollout", "rollout/main.ts"],
+  ["backup", "backup.ts"],
+  ["restore", "restore.ts"],
+]);
+const separate = programs.get(selected[0] ?? "");
+if (separate !== undefined) {
+  const command = [join(import.meta.dirname, separate), ...selected.slice(1)];
+  process.exit(spawnSync(process.execPath, command, { cwd: project, stdio: "inherit" }).status ?? 1);
+}
+if (selected.some((name) => !Object.hasOwn(parts, name))) {
+  console.error(
+    `usage: npm run bench [-- PART...]\n       npm run bench -- rollout [apply-restart | apply-agents | restart | agents | preflight]...`,
+  );
+  console.error("       npm run bench -- {backup | restore} [ROUNDS]");
+  console.error(`parts: ${Object.keys(parts).join(", ")}`);
+  process.exit(2);
+}
+
+const release = previousRelease();
+
+// This variable slows down every start of Node, which would flatter the ratio to `node -e 0`.
+delete process.env["NODE_EXTRA_CA_CERTS"];
+
+// Use a memory file system if there is one. Otherwise, the results would mostly measure the disk.
+const memory = statSync("/dev/shm", { throwIfNoEntry: false })?.isDirectory() ? "/dev/shm" : tmpdir();
+const scratch = mkdtempSync(join(memory, "mesosc-bench-"));
+process.on("exit", () => rmSync(scratch, { recursive: true, force: true }));
+process.on("SIGINT", () => process.exit(130));
+process.env["XDG_CACHE_HOME"] = join(scratch, "cache");
+
+/** A build of mesosc, with its own working directory and output directory. */
+type Build = Readonly<Record<"program" | "directory" | "out", string>>;
+
+type Measure = (build: Build) => number | Promise<number>;
+
+interface LowerBound {
+  readonly name: string;
+  readonly limit?: number;
+  readonly measure: () => number;
+}
+
+function buildAt(program: string, name: string): Build {
+  const directory = join(scratch, name);
+  mkdirSync(directory);
+  return { program, directory, out: join(directory, "out") };
+}
+
+const current = buildAt(join(project, "dist/mesosc.js"), "current");
+const previous = buildAt(release.program, "previous");
+
+function mesosc({ program }: Build, ...words: readonly string[]): number {
+  return time([process.execPath, program, ...words]);
+}
+
+function firstCompile(build: Build, input: string): number {
+  return mesosc(build, "compile", input, "-o", removed(build.out));
+}
+
+function removed(path: string): string {
+  rmSync(path, { recursive: true, force: true });
+  return path;
+}
+
+function writeInput(name: string, source: string | Buffer): string {
+  writeFileSync(join(scratch, name), source);
+  return join(scratch, name);
+}
+
+function inMilliseconds(times: readonly number[]): string {
+  return `${Math.round(median(times)).toLocaleString("en")} ms`;
+}
+
+/** Measures the current build, the previous release, and optionally a lower bound. */
+async function compare(name: string, rounds: number, measure: Measure, bound?: LowerBound): Promise<void> {
+  const times = await alternate(rounds, {
+    previous: () => measure(previous),
+    current: () => measure(current),
+    bound: bound?.measure ?? (() => 0),
+  });
+  printRow(name, inMilliseconds(times.current));
+  if (bound)
+    printRatio(`  ${bound.name}`, inMilliseconds(times.bound), medianRatio(times.current, times.bound), bound.limit);
+  printRatio(
+    `  mesosc ${release.version}`,
+    inMilliseconds(times.previous),
+    medianRatio(times.current, times.previous),
+    1,
+  );
+}
+
+function printMemory(name: string, limit: number, ...words: readonly string[]): void {
+  printMegabytes(name, peakMemory(current.program, ...words), limit);
+}
+
+function printMegabytes(name: string, megabytes: number, limit: number): void {
+  printRow(name, `${megabytes.toFixed(0)} MB`, "", `≤ ${limit} MB`, megabytes > limit ? "MISSED" : "");
+}
+
+/** Checks the walkthrough with the Node that built both releases, and with each executable in `OTHER_NODES`. */
+async function measureStartup(): Promise<void> {
+  const input = writeInput("walkthrough.mesos", readFileSync(join(project, "fixtures/walkthrough/cluster.mesos")));
+  const otherNodes = process.env["OTHER_NODES"]?.split(delimiter) ?? [];
+  for (const node of [process.execPath, ...otherNodes]) {
+    const check = ({ program }: Build, env = process.env): number => time([node, program, "check", input], { env });
+    const times = await alternate(41, {
+      previous: () => check(previous),
+      current: () => check(current),
+      first: () => check(current, { ...process.env, XDG_CACHE_HOME: removed(join(scratch, "empty-cache")) }),
+      bound: () => time([node, "-e", "0"]),
+    });
+    const version = execFileSync(node, ["--version"], { encoding: "utf8" }).trim();
+    const printBaseline = (name: string, baseline: readonly number[], limit?: number): void =>
+      printRatio(`  ${name}`, inMilliseconds(baseline), medianRatio(times.current, baseline), limit);
+    printRow(`check of the walkthrough, Node ${version}`, inMilliseconds(times.current));
+    printBaseline("first run, which writes the code cache", times.first);
+    printBaseline("node -e 0", times.bound);
+    printBaseline(`mesosc ${release.version}`, times.previous, 1);
+  }
+  if (otherNodes.length === 0) printRow("check with other Nodes", "", "", "", "SKIPPED: OTHER_NODES is not set");
+}
+
+async function measureCheck(): Promise<void> {
+  const roles = writeInput("roles.mesos", rolesOf(2_000));
+  await compare("check of 10,000 lines with 2,000 roles", 5, (build) => mesosc(build, "check", roles));
+}
+
+async function measureZooCfg(): Promise<void> {
+  const check = (file: string, status: number) => (): number =>
+    time([process.execPath, current.program, "check", file], { status });
+  const times = await alternate(21, {
+    cluster: check(join(project, "fixtures/walkthrough/cluster.mesos"), 0),
+    correct: check(writeInput("zoo.cfg", zooCfg(["z1", "z2", "z3"])), 0),
+    // The warning has to hold for every plausible version, which is the slowest case.
+    even: check(writeInput("even.cfg", zooCfg(["z1", "z2", "z3", "z4"], "").replace("/var/lib", "/tmp")), 1),
+  });
+  printRow("check of the walkthrough", inMilliseconds(times.cluster));
+  printRatio("  a correct zoo.cfg", inMilliseconds(times.correct), medianRatio(times.correct, times.cluster), 1.5);
+  printRatio("  a zoo.cfg with findings", inMilliseconds(times.even), medianRatio(times.even, times.cluster), 1.5);
+}
+
+/** Four times the hosts may take four times the time and memory. Quadratic growth would approach 16. */
+function measurePlainHosts(): void {
+  for (const [name, filesOf] of Object.entries(layouts)) {
+    const measure = (hosts: number): ReturnType<typeof timeAndMemory> => {
+      const folder = removed(join(scratch, "hosts"));
+      for (const [path, text] of Object.entries(filesOf(hosts))) {
+        mkdirSync(dirname(join(folder, path)), { recursive: true });
+        writeFileSync(join(folder, path), text);
+      }
+      return timeAndMemory([current.program, "check", folder], { status: name.includes("mistakes") ? 1 : 0 });
+    };
+    const [small, large] = [measure(250), measure(1_000)];
+    printRow(`check of ${name}`);
+    const timeRatio = large.milliseconds / small.milliseconds;
+    printRatio("  time for 1,000 hosts, ratio to 250", inMilliseconds([large.milliseconds]), timeRatio, 4);
+    printRatio("  peak memory, ratio to 250", `${large.megabytes.toFixed(0)} MB`, large.megabytes / small.megabytes, 4);
+  }
+}
+
+async function measureCompile(): Promise<void> {
+  const input = writeInput("cluster.mesos", clusterOf(1_000));
+  const copy = join(scratch, "copy");
+  await compare("first compile of 1,000 nodes", 9, (build) => firstCompile(build, input), {
+    name: "cp -r of the output",
+    limit: 1.5,
+    measure: () => time(["cp", "-r", current.out, removed(copy)]),
+  });
+  removed(copy);
+  await compare("compile of 1,000 unchanged nodes", 9, (build) => mesosc(build, "compile", input, "-o", build.out), {
+    name: "first compile",
+    measure: () => firstCompile(current, input),
+  });
+}
+
+async function measureJsonNodes(): Promise<void> {
+  const { fromPattern, fromJson, json } = labeledClusterOf(10_000);
+  writeInput("terraform.json", json);
+  const inputs = { pattern: writeInput("pattern.mesos", fromPattern), json: writeInput("json.mesos", fromJson) };
+  async function row(name: string, rounds: number, measure: (input: string) => number): Promise<void> {
+    const times = await alternate(rounds, { pattern: () => measure(inputs.pattern), json: () => measure(inputs.json) });
+    printRow(`${name} of 10,000 nodes from JSON`, inMilliseconds(times.json));
+    printRatio(
+      "  the same nodes as patterns",
+      inMilliseconds(times.pattern),
+      medianRatio(times.json, times.pattern),
+      1.2,
+    );
+  }
+  await row("check", 9, (input) => mesosc(current, "check", input));
+  await row("first compile", 3, (input) => firstCompile(current, input));
+  removed(current.out);
+}
+
+function measureOutputSize(): void {
+  printMegabytes("Ansible output for 1,000 agents with a firewall", ansibleMegabytes(1_000, 1).stored, 40);
+  const [half, scattered] = [ansibleMegabytes(500, 2), ansibleMegabytes(1_000, 2)];
+  printMegabytes("  if no addresses are adjacent", scattered.stored, 40);
+  printRow("    500 agents", `${half.stored.toFixed(0)} MB`, `${(scattered.stored / half.stored).toFixed(2)} ×`);
+  printRow("    1,000 agents, without hard links", `${scattered.copied.toFixed(0)} MB`);
+}
+
+/** `stored` counts hard links to one file once, as `du` does. */
+function ansibleMegabytes(count: number, distance: 1 | 2): Record<"stored" | "copied", number> {
+  const input = writeInput("firewall.mesos", agentsWithFirewall(count, distance));
+  mesosc(current, "compile", input, "-o", removed(current.out), "--format", "ansible");
+  const files = readdirSync(current.out, { recursive: true, encoding: "utf8" }).map((path) =>
+    lstatSync(join(current.out, path)),
+  );
+  const total = (sizeOf: (file: Stats) => number): number =>
+    files.reduce((sum, each) => sum + (each.isFile() ? sizeOf(each) : 0), 0) / 1e6;
+  return { stored: total(({ size, nlink }) => size / nlink), copied: total(({ size }) => size) };
+}
+
+async function measureEditor(): Promise<void> {
+  await compare("diagnostics after a keystroke, 1,000 lines", 7, keystrokesIn(4));
+  await compare("diagnostics after a keystroke, 10,000 lines", 3, keystrokesIn(40));
+}
+
+function keystrokesIn(racks: number): Measure {
+  return (build) => measureKeystrokes(build.program, join(build.directory, `racks${racks}`), racks);
+}
+
+async function measurePlan(): Promise<void> {
+  const input = writeInput("cluster.mesos", clusterOf(1_000));
+  for (const build of [previous, current]) firstCompile(build, input);
+  await comparePlans(1_000, 7);
+  const { small, large } = await alternate(3, { small: planOfNetworks(2_000), large: planOfNetworks(20_000) });
+  printRow("plan of 20,000 changed client networks", inMilliseconds(large));
+  printRatio("  2,000 networks", inMilliseconds(small), medianRatio(large, small), 10);
+}
+
+/** Half of the unrelated files are next to the cluster file, so Git has to list them. */
+async function measureSince(): Promise<void> {
+  const repository = join(scratch, "repository");
+  for (let index = 0; index < 30_000; index++) {
+    const directory = index % 2 === 0 ? repository : join(repository, "other", String(index % 300));
+    mkdirSync(directory, { recursive: true });
+    writeFileSync(join(directory, `file${index}`), `file ${index}\n`);
+  }
+  const git = (...words: readonly string[]): number =>
+    time(["git", "-C", repository, "-c", "user.name=a", "-c", "user.email=a@example.com", "-c", "gc.auto=0", ...words]);
+  git("init");
+  for (const nodes of [6, 1_000]) {
+    const input = writeInput("repository/cluster.mesos", clusterOf(nodes));
+    git("add", ".");
+    git("commit", "--quiet", "--no-gpg-sign", "--message", `${nodes} nodes`);
+    firstCompile(current, input);
+    writeFileSync(input, clusterOf(nodes).replace("agents on r* {", "$&\n  gc_delay = 2d"));
+    const { since, from } = await alternate(11, {
+      since: () => mesosc(current, "plan", input, "--since", "HEAD"),
+      from: () => mesosc(current, "plan", input, "--from", current.out),
+    });
+    printRow(`plan --since, ${nodes.toLocaleString("en")} nodes, 30,000 other files`, inMilliseconds(since));
+    printRatio("  plan --from", inMilliseconds(from), medianRatio(since, from), 1.5);
+  }
+  removed(repository);
+}
+
+function planOfNetworks(count: number): () => number {
+  const write = (variant: number): string => writeInput(`${count}-${variant}.mesos`, clientNetworks(count, variant));
+  const [before, after] = [write(1), write(2)];
+  const out = join(scratch, `networks-${count}`);
+  mesosc(current, "compile", before, "-o", out);
+  return () => mesosc(current, "plan", after, "--from", out);
+}
+
+/** Plans a new setting on every agent of the cluster that both builds compiled last. */
+async function comparePlans(nodes: number, rounds: number): Promise<void> {
+  const changed = writeInput("changed.mesos", withNewSetting(clusterOf(nodes)));
+  const name = `plan of ${nodes.toLocaleString("en")} changed nodes`;
+  await compare(name, rounds, (build) => mesosc(build, "plan", changed, "--from", build.out));
+  printMemory("  peak memory", 200, "plan", changed, "--from", current.out);
+}
+
+async function measureLargeCluster(): Promise<void> {
+  const input = writeInput("cluster.mesos", clusterOf(10_000));
+  firstCompile(previous, input);
+  printMemory("compile of 10,000 nodes, peak memory", 150, "compile", input, "-o", removed(current.out));
+  await comparePlans(10_000, 3);
+  const words = ({ directory, out }: Build): readonly string[] => [
+    "import",
+    out,
+    "-o",
+    join(mkdtempSync(join(directory, "import-")), "cluster.mesos"),
+  ];
+  await compare("import of 10,000 nodes", 1, (build) => mesosc(build, ...words(build)));
+  printMemory("  peak memory", 500, ...words(current));
+  for (const { out } of [previous, current]) removed(out);
+}
+
+/** Compares with a fixed release, so that the small slowdowns of several releases can't add up unnoticed. */
+async function measureBaseline(): Promise<void> {
+  const version = "0.10.0";
+  const baseline = buildAt(release.version === version ? release.program : programOf(version), "baseline");
+  async function row(name: string, rounds: number, limit: number, measure: Measure): Promise<void> {
+    const times = await alternate(rounds, { baseline: () => measure(baseline), current: () => measure(current) });
+    printRow(name, inMilliseconds(times.current));
+    printRatio(
+      `  mesosc ${version}`,
+      inMilliseconds(times.baseline),
+      medianRatio(times.current, times.baseline),
+      limit,
+    );
+  }
+  const roles = writeInput("roles.mesos", rolesOf(2_000));
+  await row("check of 10,000 lines with 2,000 roles", 9, 1, (build) => mesosc(build, "check", roles));
+
+  const input = writeInput("cluster.mesos", clusterOf(10_000));
+  for (const build of [baseline, current]) firstCompile(build, input);
+  const changed = writeInput("changed.mesos", withNewSetting(clusterOf(10_000)));
+  await row("plan of 10,000 changed nodes", 5, 1, (build) => mesosc(build, "plan", changed, "--from", build.out));
+  for (const { out } of [baseline, current]) removed(out);
+
+  await row("diagnostics after a keystroke, 1,000 lines", 5, 0.8, keystrokesIn(4));
+  await row("diagnostics after a keystroke, 10,000 lines", 3, 1, keystrokesIn(40));
+}
+
+/** `minimum` is the factor by which mesosc must be faster. Ansible runs only once, because it takes minutes. */
+async function measureAnsible(nodes: number, minimum?: number): Promise<void> {
+  const version = ansibleVersion();
+  if (version === undefined)
+    return printRow(`Ansible for ${nodes} nodes`, "", "", "", "SKIPPED: ansible-playbook not found");
+  const input = writeInput("cluster.mesos", clusterOf(nodes));
+  const output = join(scratch, "ansible");
+  const { own } = await alternate(11, { own: () => firstCompile(current, input) });
+  const peer = timePlaybook(nodes, removed(output), scratch, current.out);
+  requireSameFiles(current.out, output);
+  const factor = peer / median(own);
+  const target = minimum === undefined ? [] : [`≥ ${minimum} ×`, factor < minimum ? "MISSED" : ""];
+  printRow(`first compile of ${nodes} nodes`, inMilliseconds(own));
+  printRow(
+    `  ansible-core ${version} (its time ÷ mesosc's)`,
+    inMilliseconds([peer]),
+    `${factor.toFixed(0)} ×`,
+    ...target,
+  );
+}
+
+console.log(`Node ${process.version}, ${cpus().length} × ${cpus()[0]?.model}, files in ${memory}\n`);
+printRow("", "", "ratio", "goal");
+for (const name of selected.length > 0 ? selected : Object.keys(parts)) await parts[name]?.();
