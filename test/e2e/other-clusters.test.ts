@@ -2,7 +2,6 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, it } from "vitest";
-import { newestAnsible } from "../helpers/ansibles.ts";
 import { runInBash, type Session } from "../helpers/console.ts";
 import { lacks, rollouts } from "../helpers/needs.ts";
 import { startE2eCluster, prepareE2eSuite } from "./boot/e2e-cluster.ts";
@@ -34,7 +33,7 @@ server1
 
 const withDowntime = "-e mesosc_allow_downtime=true";
 
-describe.skipIf(lacks(...rollouts) || !newestAnsible.isPresent)("the playbook", () => {
+describe.skipIf(lacks(...rollouts))("the playbook", () => {
   const folder = prepareE2eSuite();
   let nodes: Readonly<Record<keyof typeof addresses, Node>>;
   let session: Session;
@@ -55,7 +54,7 @@ describe.skipIf(lacks(...rollouts) || !newestAnsible.isPresent)("the playbook", 
 
   beforeAll(async () => {
     const lab = await openLab("10.78.0.254");
-    const e2e = await startE2eCluster(folder, lab, blankTrees(lab, Object.keys(addresses)), addresses, newestAnsible);
+    const e2e = await startE2eCluster(folder, lab, blankTrees(lab, Object.keys(addresses)), addresses);
     ({ nodes, session } = e2e);
   });
 

@@ -1,9 +1,7 @@
-// The playbook takes an ensemble through its life cycle, and keeps the promises of docs/ansible.md. The steps alternate
-// between the oldest and the newest Ansible, and the riskiest run with both.
+// The playbook takes an ensemble through its life cycle, and keeps the promises of docs/ansible.md.
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, it } from "vitest";
-import { ansibles, newestAnsible, oldestAnsible } from "../helpers/ansibles.ts";
 import { runInBash } from "../helpers/console.ts";
 import { lacks, rollouts } from "../helpers/needs.ts";
 import { prepareE2eSuite, startE2eCluster, type E2eCluster } from "./boot/e2e-cluster.ts";
@@ -33,27 +31,22 @@ ensemble main on z* { # mesosc: allow ensemble-even it shrinks
 }
 `;
 
-describe.skipIf(lacks(...rollouts, "sudo", "util-linux") || !newestAnsible.isPresent)("the playbook", () => {
+describe.skipIf(lacks(...rollouts, "sudo", "util-linux"))("the playbook", () => {
   const folder = prepareE2eSuite();
   let lab: Lab;
   let e2e: E2eCluster<keyof typeof addresses>;
   let three: readonly Node[];
 
-  const sessionOf = (ansible = oldestAnsible) => ({
-    ...e2e.session,
-    environment: { ...e2e.session.environment, ...ansible.environment },
-  });
-
-  async function run(command: string, exitCode = 0, ansible = oldestAnsible): Promise<string> {
-    const output = await runInBash(`${command}; echo "exit code $?"`, sessionOf(ansible));
+  async function run(command: string, exitCode = 0): Promise<string> {
+    const output = await runInBash(`${command}; echo "exit code $?"`, e2e.session);
     expect(output.trimEnd().split("\n").at(-1), output).toBe(`exit code ${exitCode}`);
     expect(output).not.toContain(password);
     return output;
   }
 
-  function rollOut(text: string, options: string, exitCode = 0, ansible = oldestAnsible): Promise<string> {
+  function rollOut(text: string, options: string, exitCode = 0): Promise<string> {
     writeFileSync(join(folder, "prod.mesos"), text);
-    return run(`${compile} && ${playbook} ${options}`, exitCode, ansible);
+    return run(`${compile} && ${playbook} ${options}`, exitCode);
   }
 
   async function expectUnlocked(): Promise<void> {
@@ -83,7 +76,7 @@ describe.skipIf(lacks(...rollouts, "sudo", "util-linux") || !newestAnsible.isPre
   });
 
   it("stops the server of a removed host", async () => {
-    await rollOut(cluster(3, 70), "", 0, newestAnsible);
+    await rollOut(cluster(3, 70), "");
     await untilModes(lab, three, ["leader", "follower", "follower"]);
     expect(await outputOf(e2e.nodes.z4, "systemctl", "is-active", "zookeeper")).toBe("inactive");
     expect(await outputOf(e2e.nodes.z4, "systemctl", "is-enabled", "zookeeper")).not.toBe("enabled");
@@ -101,8 +94,8 @@ describe.skipIf(lacks(...rollouts, "sudo", "util-linux") || !newestAnsible.isPre
     await expectUnlocked();
   });
 
-  it.each(ansibles)("shows a change in a dry run, and changes nothing: $name", async (ansible) => {
-    const output = await rollOut(cluster(3, 80), "--check --diff", 0, ansible);
+  it("shows a change in a dry run, and changes nothing", async () => {
+    const output = await rollOut(cluster(3, 80), "--check --diff");
     expect(output).toContain("\n-/etc/zookeeper/conf/zoo.cfg: maxClientCnxns=70\n");
     expect(output).toContain("\n+/etc/zookeeper/conf/zoo.cfg: maxClientCnxns=80\n");
     expect(output).toContain("Would do: step 1 of 1: zookeeper: rolling restart of z[1..3]");
@@ -114,7 +107,7 @@ describe.skipIf(lacks(...rollouts, "sudo", "util-linux") || !newestAnsible.isPre
     const leader = await leaderOf(lab, three);
     writeFileSync(join(folder, "prod.mesos"), cluster(3, 81));
     expect(await run(playbook, 2)).toContain("prod.mesos changed since then");
-    const withoutNode = "mkdir bin && ln -s /usr/bin/{ansible-playbook,ssh,sh} bin && PATH=$PWD/bin";
+    const withoutNode = "mkdir bin && ln -s $(type -P ansible-playbook ssh sh) bin && PATH=$PWD/bin";
     const copy = "mkdir copy && cp -a out out.deployed copy && cd copy";
     const output = await run(`${copy} && ${withoutNode} ${playbook} && cp out.deployed ..`);
     const restarted = output.match(/(?<=^done +step 1 +)z\d/gm) ?? [];
@@ -139,7 +132,7 @@ describe.skipIf(lacks(...rollouts, "sudo", "util-linux") || !newestAnsible.isPre
     const text = cluster(3, 80, 'backup { to = "/var/backups/zookeeper" }');
     await run("rm out.deployed");
     await rollOut(text, "--check");
-    const output = await rollOut(text, "--tags zookeeper-backup", 0, newestAnsible);
+    const output = await rollOut(text, "--tags zookeeper-backup");
     // On z1, the files wait for the correction of the drift.
     expect(output).toContain("Installed zookeeper-backup on z2 and z3.");
     expect(await connections()).toEqual(["5", "80", "80"]);
@@ -156,11 +149,10 @@ describe.skipIf(lacks(...rollouts, "sudo", "util-linux") || !newestAnsible.isPre
   });
 
   // With the play's host in these templates, the probes would all reach one server.
-  it.each(ansibles)("stops in order at Ctrl-C, with templated addresses, sudo and vaults: $name", async (ansible) => {
-    const [before, after] = ansible === oldestAnsible ? ["80", 81] : ["81", 82];
+  it("stops in order at Ctrl-C, with templated addresses, sudo and vaults", async () => {
     const user = "useradd -m -p '*' deploy; echo 'deploy ALL=(ALL) NOPASSWD: ALL' >/etc/sudoers.d/deploy";
     await Promise.all(three.map((node) => node.run("sh", "-c", user)));
-    writeFileSync(join(folder, "prod.mesos"), cluster(3, after));
+    writeFileSync(join(folder, "prod.mesos"), cluster(3, 82));
     const variables = `ansible_host: "10.77.0.{{ inventory_hostname[1:] }}"
 ansible_user: deploy
 ansible_become: true
@@ -172,25 +164,22 @@ mesosc_pause: 2
     const vault = "--vault-password-file vault-password";
     const encrypt = `echo key >vault-password && ansible-vault encrypt ${vault} variables.yml out/z*/.services/zookeeper.sh`;
     const distribute = "mkdir out/host_vars && for each in z1 z2 z3; do cp variables.yml out/host_vars/$each.yml; done";
-    await run(`${compile} && ${encrypt} && ${distribute}`, 0, ansible);
+    await run(`${compile} && ${encrypt} && ${distribute}`);
 
-    const terminal = onTerminal(
-      `sh -c 'trap : INT; ${playbook} ${vault} 2>&1 | (trap "" INT; cat)'`,
-      sessionOf(ansible),
-    );
+    const terminal = onTerminal(`sh -c 'trap : INT; ${playbook} ${vault} 2>&1 | (trap "" INT; cat)'`, e2e.session);
     await terminal.until("restart zookeeper on");
     terminal.type("\u0003");
     const screen = await terminal.end();
     expect(screen).toMatch(/Finishing the current action[^]*^done +step 1 +z\d[^]*^Still to do/m);
     expect(
-      (await connections()).filter((each) => each === before),
+      (await connections()).filter((each) => each === "80"),
       screen,
     ).toHaveLength(2);
     await expectUnlocked();
 
-    await run(`${playbook} ${vault} && rm -r out`, 0, ansible);
+    await run(`${playbook} ${vault} && rm -r out`);
     await untilModes(lab, three, ["leader", "follower", "follower"]);
-    expect(await connections()).toEqual([after, after, after].map(String));
+    expect(await connections()).toEqual(["82", "82", "82"]);
   });
 
   it("has the exit code of apply if a host is unreachable: 0, unless the host is needed", async () => {

@@ -1,10 +1,10 @@
-// `npm run test:install` installs everything in the table of needs. It requires root on Debian 12.
+// `npm run test:install` installs everything in the table of needs. It requires root on Debian 12, and Python 3.15.
 import { spawnSync } from "node:child_process";
-import { mkdirSync, realpathSync } from "node:fs";
+import { mkdirSync, readdirSync, realpathSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { findProgram } from "./installed.ts";
 import { needs } from "./needs.ts";
-import { lintersFolder } from "./suites.ts";
+import { pythonTools } from "./suites.ts";
 
 const packages = [...new Set(Object.values(needs).flatMap((need) => ("debian" in need ? need.debian.split(" ") : [])))];
 
@@ -20,16 +20,21 @@ if (!needs.root.isMet() || findProgram("apt-get") === undefined) {
   process.exit(1);
 }
 
+if (!needs.python3.isMet()) {
+  console.error(`First ${needs.python3.advice}.`);
+  process.exit(1);
+}
+
 execute("apt-get", "update");
 execute("apt-get", "install", "--yes", "--no-install-recommends", "--no-upgrade", ...packages);
 
-// ansible-lint brings its own Ansible, which must not replace Debian's on the PATH.
-execute("python3", "-m", "venv", "--clear", lintersFolder);
-execute(join(lintersFolder, "bin/pip"), "install", "--quiet", "--requirement", ".ci/requirements.txt");
-mkdirSync(join(lintersFolder, "path"), { recursive: true });
+execute("python3", "-m", "venv", "--clear", pythonTools);
+execute(join(pythonTools, "bin/pip"), "install", "--quiet", "--requirement", ".ci/requirements.txt");
+const path = join(pythonTools, "path");
+mkdirSync(path);
 // A version manager's Python starts through a slow script, so the tests get the interpreter itself.
-const python = realpathSync(join(lintersFolder, "bin/python3"));
-execute("ln", "-sf", python, join(lintersFolder, "path/python3"));
-execute("ln", "-sf", "../bin/ruff", "../bin/ansible-lint", join(lintersFolder, "path"));
+symlinkSync(realpathSync(join(pythonTools, "bin/python3")), join(path, "python3"));
+for (const name of readdirSync(join(pythonTools, "bin")))
+  if (/^(ansible.*|mypy|ruff)$/.test(name)) symlinkSync(`../bin/${name}`, join(path, name));
 
 execute("npm", "run", "vscode");

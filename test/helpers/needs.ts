@@ -3,6 +3,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { canMakeGroup } from "./cgroups.ts";
 import { findProgram, run } from "./installed.ts";
+import { pythonTools } from "./suites.ts";
 import { recordMissing } from "./test-run.ts";
 
 /** Either the Debian packages that meet a need, or what to do instead. */
@@ -15,6 +16,12 @@ const vscodeFolder = join(import.meta.dirname, "../../node_modules/.cache/vscode
 
 const succeeds = (program: string, ...words: readonly string[]): boolean => run(program, words).status === 0;
 const hasPrograms = (...names: readonly string[]): boolean => names.every((name) => findProgram(name) !== undefined);
+
+/** A version on the PATH doesn't count, because it isn't the one in `.ci/requirements.txt`. */
+const pythonTool = (name: string) => ({
+  advice: "npm run test:install",
+  isMet: () => existsSync(join(pythonTools, "path", name)),
+});
 
 const privileged = "run the tests as root on Linux, outside a container or in a privileged one";
 const mountOverlay = `mount -t tmpfs none /mnt && mkdir /mnt/upper /mnt/work /mnt/root &&
@@ -38,8 +45,8 @@ export const needs = {
     isMet: () => true,
   },
 
-  ansible: { debian: "ansible-core", isMet: () => hasPrograms("ansible-playbook") },
-  "ansible-lint": { advice: "npm run test:install" },
+  ansible: pythonTool("ansible-playbook"),
+  "ansible-lint": pythonTool("ansible-lint"),
   bash: { debian: "bash" },
   chromium: {
     debian: "chromium-headless-shell",
@@ -48,6 +55,9 @@ export const needs = {
   compressors: { debian: "xz-utils bzip2 zstd", isMet: () => hasPrograms("xz", "bzip2", "zstd") },
   curl: { debian: "curl" },
   dash: { debian: "dash" },
+  // These two are too old for the executor. Booted hosts and some clients also use this Python.
+  "debian-ansible": { debian: "ansible-core", isMet: () => existsSync("/usr/bin/ansible-playbook") },
+  "debian-python": { debian: "python3 python3-venv", isMet: () => existsSync("/usr/bin/python3") },
   debootstrap: { debian: "debootstrap dpkg-dev", isMet: () => hasPrograms("debootstrap", "dpkg-scanpackages") },
   docker: { debian: "docker.io" },
   emacs: { debian: "emacs-nox" },
@@ -58,7 +68,7 @@ export const needs = {
   iproute2: { debian: "iproute2", isMet: () => hasPrograms("ip", "ss") },
   java: { debian: "default-jdk-headless", isMet: () => hasPrograms("java", "javac", "keytool") },
   mvn: { debian: "maven" },
-  mypy: { debian: "mypy" },
+  mypy: pythonTool("mypy"),
   jq: { debian: "jq" },
   nft: { debian: "nftables" },
   nvim: { debian: "neovim" },
@@ -71,11 +81,11 @@ export const needs = {
     isMet: () => hasPrograms("prometheus", "promtool", "prometheus-node-exporter"),
   },
   python3: {
-    debian: "python3 python3-venv",
-    isMet: () => succeeds("python3", "-c", "import json, sys; sys.exit(sys.version_info < (3, 9))"),
+    advice: "install Python 3.15 or later, and put it on the PATH as python3",
+    isMet: () => succeeds("python3", "-c", "import json, sys; sys.exit(sys.version_info < (3, 15))"),
   },
   rsync: { debian: "rsync" },
-  ruff: { advice: "npm run test:install" },
+  ruff: pythonTool("ruff"),
   setfacl: { debian: "acl" },
   shellcheck: { debian: "shellcheck" },
   "start-stop-daemon": { debian: "dpkg sysvinit-utils" },

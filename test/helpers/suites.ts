@@ -54,9 +54,10 @@ export function linkPrograms(testRun: Run): void {
   writeFileSync(join(programsFolder(testRun, "simulation"), "python3"), script, { mode: 0o755 });
 }
 
-export const lintersFolder = join(import.meta.dirname, "../../node_modules/.cache/linters");
+/** The virtual environment with the packages of `.ci/requirements.txt`. Its directory `path` has the programs for the tests. */
+export const pythonTools = join(import.meta.dirname, "../../node_modules/.cache/python-tools");
 
-const fullPath = [join(lintersFolder, "path"), process.env["PATH"], "/usr/local/sbin", "/usr/sbin", "/sbin"].join(
+const fullPath = [join(pythonTools, "path"), process.env["PATH"], "/usr/local/sbin", "/usr/sbin", "/sbin"].join(
   delimiter,
 );
 

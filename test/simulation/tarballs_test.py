@@ -142,7 +142,7 @@ class TarballsWithTls(Tarballs):
         return server
 
     def test_ca_without_key_usage(self) -> None:
-        """The flag is the default from Python 3.13."""
+        """The flag is Python's default."""
         strict = ssl.create_default_context()
         strict.verify_flags |= ssl.VERIFY_X509_STRICT
         with patch("ssl.create_default_context", return_value=strict):

@@ -20,7 +20,7 @@ export function ansibleCommand(ssh: SshSettings, declared: SshSection | undefine
   if (program === undefined) {
     throw new UsageError(
       "cannot find `ansible-playbook`, so nothing was changed",
-      "install Ansible, such as with `apt install ansible-core` or `pipx install ansible-core`, and add it to the PATH",
+      "install Ansible, such as with `pipx install --python python3.15 ansible-core`, and add it to the PATH",
     );
   }
   const common = ssh.arguments.map(quoteShell).join(" ");

@@ -26,9 +26,9 @@ export function findProgram(name: string, { environment, folder }: CliContext): 
   return paths.find((path) => tryTo(() => accessSync(path, constants.X_OK) ?? true));
 }
 
-const oldestMinor = 9;
-/** On RHEL 8 and SLES 15, `python3` stays at 3.6 when a later version is installed. */
-const pythonNames = ["python3", ...[15, 14, 13, 12, 11, 10, 9].map((minor) => `python3.${minor}`)];
+const oldestMinor = 15;
+/** On most distributions, `python3` stays at the system's version when a later one is installed. */
+const pythonNames = ["python3", `python3.${oldestMinor}`];
 
 /** Returns the path of Python, or the error about a missing program. */
 export function findPrerequisites(cli: CliContext): string | UsageError {
@@ -41,7 +41,7 @@ export function findPrerequisites(cli: CliContext): string | UsageError {
     if (Number(minor) >= oldestMinor) return path;
     found ||= `: ${escapeControls(path)} ${version === undefined ? "doesn't run" : `is ${version}`}`;
   }
-  const help = "install it on this host, and add `python3` to the PATH; the cluster's hosts don't need it";
+  const help = `install it on this host, and add it to the PATH as \`${pythonNames.join("` or `")}\`; the cluster's hosts don't need it`;
   return new UsageError(`cannot find Python 3.${oldestMinor} or later${found}`, help);
 }
 

@@ -2,7 +2,6 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeEach, expect } from "vitest";
-import type { Ansible } from "../../helpers/ansibles.ts";
 import { runInBash, type Session } from "../../helpers/console.ts";
 import { temporaryFolder } from "../../helpers/folder.ts";
 import { closeLabs, type Lab } from "./lab.ts";
@@ -49,18 +48,17 @@ export function prepareE2eSuite(): string {
   return temporaryFolder({}, (remove) => afterAll(remove));
 }
 
-/** Boots the hosts, and sets up SSH. `ansible` replaces the installed version. */
+/** Boots the hosts, and sets up SSH. */
 export async function startE2eCluster<Name extends string>(
   folder: string,
   lab: Lab,
   trees: Trees,
   addresses: Readonly<Record<Name, string>>,
-  ansible?: Ansible,
 ): Promise<E2eCluster<Name>> {
   const nodes = await makeNodes(lab, trees, addresses);
   await Promise.all(Object.values<Node>(nodes).map((node) => node.boot()));
   const sshVariables = await serveSsh(folder, Object.values(nodes));
-  const environment = { ...ansible?.environment, ...quickAnsible(folder), ...sshVariables };
+  const environment = { ...quickAnsible(folder), ...sshVariables };
   const session = { folder, enter: lab.enter, environment };
 
   async function apply(text: string, command: string, exitCode: number): Promise<string> {

@@ -24,6 +24,7 @@ test.skipIf(lacks("shellcheck"))("shellcheck has no warnings", () => {
 // The two plugins have the same module name.
 test.skipIf(lacks("mypy"))("mypy has no errors", () => {
   const options = [
+    "--python-version=3.15",
     "--strict",
     "--disallow-any-explicit",
     "--ignore-missing-imports",

@@ -68,7 +68,9 @@ test("the workflows use no action that needs Node 20", () => {
   // Both actions run on Node 24 from version 5.
   const actions = manualPages.flatMap((page) => read(page).match(/(?<=uses: )\S+@\S+/g) ?? []);
   expect(actions).not.toEqual([]);
-  expect(actions.filter((action) => !/^actions\/(checkout|setup-node)@v([5-9]|\d\d)$/.test(action))).toEqual([]);
+  expect(
+    actions.filter((action) => !/^actions\/(checkout|setup-node|setup-python)@v([5-9]|\d\d)$/.test(action)),
+  ).toEqual([]);
 });
 
 test("every installation from Git has the flag that npm 12 requires", () => {

@@ -91,7 +91,7 @@ def _download(url: str) -> bytes:
 
     content, deadline = bytearray(), time.monotonic() + DOWNLOAD_SECONDS
     context = ssl.create_default_context()
-    # From Python 3.13, this flag rejects a private CA without a key usage, which curl and browsers accept.
+    # This default flag rejects a private CA without a key usage, which curl and browsers accept.
     context.verify_flags &= ~ssl.VERIFY_X509_STRICT
     opener = build_opener(HTTPSHandler(context=context), *([RequireTls] if url.startswith("https:") else []))
     try:

@@ -24,7 +24,7 @@ ensemble main on z* { ${settings} }`;
 
 /** The Nth run prints runN. A review copies the hosts' records to the state file, and an approved run the new ones. */
 const python = `#!/bin/sh
-[ "$1" = -V ] && echo Python 3.9.2 && exit
+[ "$1" = -V ] && echo Python 3.15.1 && exit
 count=0
 while read -r start; do
   printf '%s\\n' "$start" >>starts
@@ -321,10 +321,10 @@ test.each([
 });
 
 test("names a missing ssh, and a Python that is too old", async () => {
-  const { folder } = project({ "bin/python3": "#!/bin/sh\necho Python 3.8.10" });
+  const { folder } = project({ "bin/python3": "#!/bin/sh\necho Python 3.14.8" });
   const withPath = async (PATH: string) => (await mesosc(["apply"], { folder, environment: { PATH } })).messages;
   expect(await withPath("tmp")).toContain("cannot find `ssh`");
-  expect(await withPath("bin")).toMatch(/Python 3\.9 or later: .* is Python 3\.8/);
+  expect(await withPath("bin")).toMatch(/Python 3\.15 or later: .* is Python 3\.14/);
 });
 
 test.each<[Record<string, string>, string, boolean]>([

@@ -1,4 +1,4 @@
-"""The only module that uses private parts of Ansible. ansible-versions.test.ts runs it with the oldest and the newest version."""
+"""The only module that uses private parts of Ansible. test/integration/runtime/ansible.test.ts runs it with the latest version."""
 
 from __future__ import annotations
 

@@ -11,7 +11,7 @@ from contextlib import suppress
 from ansible.utils.display import Display
 
 STANDARD_ERROR = os.dup(2)
-"""After Ctrl-C, Ansible no longer prints the messages of its workers, and from 2.19 they have no output of their own."""
+"""After Ctrl-C, Ansible no longer prints the messages of its workers, which have no output of their own."""
 REPEATED_SIGNAL_SECONDS = 1
 """One Ctrl-C can arrive from the terminal, and again from Ansible."""
 

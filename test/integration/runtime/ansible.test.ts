@@ -1,10 +1,10 @@
-// The playbook with the oldest and the newest Ansible. A stand-in for ssh records its arguments, and reaches no host.
+// The playbook with the real Ansible. A stand-in for ssh records its arguments, and reaches no host.
 import { chmodSync, existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { ansibles } from "../../helpers/ansibles.ts";
 import { runInBash } from "../../helpers/console.ts";
 import { temporaryFolder } from "../../helpers/folder.ts";
+import { lacks } from "../../helpers/needs.ts";
 
 const cluster = `cluster c { os = debian12  firewall = none }
 node z[1..3] at 10.79.0.[1..3]
@@ -44,26 +44,25 @@ class ActionModule(ActionBase):
 `;
 const sendPlaybook = "[{ hosts: z2, gather_facts: false, tasks: [{ send: {}, delegate_to: z1 }] }]\n";
 
-describe.each(ansibles)("$name", ({ name, isPresent, environment }) => {
-  /** Compiles the playbook, and runs a command. The output is on one line, because Ansible wraps its errors. */
-  async function run(command: string, files: Readonly<Record<string, string>> = {}) {
-    const folder = temporaryFolder({ "c.mesos": cluster, ssh, ...files });
-    chmodSync(join(folder, "ssh"), 0o755);
-    const own = { HOME: folder, ANSIBLE_SSH_EXECUTABLE: join(folder, "ssh") };
-    const session = { folder, environment: { ...environment, ...own } };
-    await runInBash("mesosc compile c.mesos -o out/ --format ansible", session);
-    const output = (await runInBash(`${command}; echo status $?`, session)).replace(/\s+/g, " ").trim();
-    const log = join(folder, "ssh.log");
-    return { output, connections: existsSync(log) ? readFileSync(log, "utf8").trimEnd().split("\n") : [] };
-  }
+/** Compiles the playbook, and runs a command. The output is on one line, because Ansible wraps its errors. */
+async function run(command: string, files: Readonly<Record<string, string>> = {}) {
+  const folder = temporaryFolder({ "c.mesos": cluster, ssh, ...files });
+  chmodSync(join(folder, "ssh"), 0o755);
+  const own = { HOME: folder, ANSIBLE_SSH_EXECUTABLE: join(folder, "ssh") };
+  const session = { folder, environment: own };
+  await runInBash("mesosc compile c.mesos -o out/ --format ansible", session);
+  const output = (await runInBash(`${command}; echo status $?`, session)).replace(/\s+/g, " ").trim();
+  const log = join(folder, "ssh.log");
+  return { output, connections: existsSync(log) ? readFileSync(log, "utf8").trimEnd().split("\n") : [] };
+}
 
-  it.skipIf(!isPresent)("accepts the playbook, and lists its tags", async () => {
-    const { output } = await run(`${playbook} --version && ${playbook} --syntax-check && ${playbook} --list-tags`);
-    expect(output).toContain(`[core ${/[\d.]+$/.exec(name)?.[0] ?? ""}`);
+describe.skipIf(lacks("ansible"))("the playbook", () => {
+  it("accepts the playbook, and lists its tags", async () => {
+    const { output } = await run(`${playbook} --syntax-check && ${playbook} --list-tags`);
     expect(output).toMatch(/TASK TAGS: \[always, zookeeper\] status 0$/);
   });
 
-  it.skipIf(!isPresent)("connects to each host with its own variables, even if they are templates", async () => {
+  it("connects to each host with its own variables, even if they are templates", async () => {
     const variables = `ansible_host: "10.79.1.{{ inventory_hostname[1:] }}"
 ansible_port: "220{{ inventory_hostname[1:] }}"
 ansible_user: "user-{{ inventory_hostname }}"
@@ -80,7 +79,7 @@ ansible_ssh_common_args: "-J jump-{{ inventory_hostname_short }}"
     expect(output).toMatch(/Connection refused.* status 2$/);
   });
 
-  it.skipIf(!isPresent).each([
+  it.each([
     ["--tags zookeper", "Unknown tag zookeper. Did you mean zookeeper?"],
     ["--skip-tags zookeeper", "--skip-tags zookeeper isn't supported."],
     ["--start-at-task Summary", "A run has to start at its first task."],
@@ -91,7 +90,7 @@ ansible_ssh_common_args: "-J jump-{{ inventory_hostname_short }}"
     expect(connections).toEqual([]);
   });
 
-  it.skipIf(!isPresent)("fails before it connects if Ansible lacks a private method", async () => {
+  it("fails before it connects if Ansible lacks a private method", async () => {
     const plugin = `from ansible.plugins.action import ActionBase
 from ansible.plugins.callback import CallbackBase
 del ActionBase._fixup_perms2
@@ -104,7 +103,7 @@ class CallbackModule(CallbackBase):
     expect(connections).toEqual([]);
   });
 
-  it.skipIf(!isPresent).each([
+  it.each([
     ["the environment", "export ANSIBLE_SSH_RETRIES=1"],
     [
       "ansible.cfg",
@@ -117,7 +116,7 @@ class CallbackModule(CallbackBase):
     expect(output).toContain("connections: change 1, install 1, probe 2");
   });
 
-  it.skipIf(!isPresent)("fails without the generated inventory, instead of matching no host", async () => {
+  it("fails without the generated inventory, instead of matching no host", async () => {
     const { output } = await run("ansible-playbook -i own.ini out/rollout.yml", { "own.ini": "" });
     expect(output).toMatch(/This playbook requires its own inventory.* status [1-9]/);
   });
