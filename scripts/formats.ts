@@ -256,7 +256,7 @@ function dataclassField(shape: Shape): string {
   if (shape.kind !== "map") throw new Error(`${pythonType(shape)} can't be a field of a dataclass`);
   const { item } = shape;
   const value = item.kind === "list" ? `Sequence[${pythonType(item.item)}]` : pythonType(item);
-  return `Mapping[str, ${value}] = field(default_factory=dict)`;
+  return `Mapping[str, ${value}] = frozendict()`;
 }
 
 function pythonList(start: string, words: readonly string[], end: string): string {
@@ -290,17 +290,12 @@ function pythonTypes(definitions: readonly Definition[]): string {
 
 ${sources.join("")}"""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Literal, TypedDict
-
-if TYPE_CHECKING:
-    from typing_extensions import NotRequired
+from dataclasses import dataclass
+from typing import Literal, NotRequired, TypedDict
 
 # fmt: off
-${enums.map(({ name, words }) => pythonList(`${name} = Literal[`, words, "]")).join("")}
+${enums.map(({ name, words }) => pythonList(`type ${name} = Literal[`, words, "]")).join("")}
 ${pythonList("OPTIONAL_IN_PLAN = {", optional, "}")}
 
 ${objects.map(pythonClass).join("\n\n")}`;

@@ -1,7 +1,5 @@
 """Serves the requests of driver.ts, which arrive as lines of JSON."""
 
-from __future__ import annotations
-
 import gc
 import json
 import os
@@ -38,7 +36,7 @@ from .sequence_player import run_sequences
 from .state_search import Search
 from .table import Case, read_state_file
 
-Request = dict[str, Any]
+type Request = dict[str, Any]
 
 
 def _campaign(request: Request) -> Campaign:

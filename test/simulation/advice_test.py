@@ -1,7 +1,5 @@
 """Advice in the executor's and the host scripts' messages. unittest.test.ts runs this file."""
 
-from __future__ import annotations
-
 import ast
 import re
 import shlex

@@ -1,7 +1,5 @@
 """Which restores block a rollout. unittest.test.ts runs this file."""
 
-from __future__ import annotations
-
 import unittest
 from types import SimpleNamespace
 

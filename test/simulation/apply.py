@@ -1,7 +1,5 @@
 """Runs the executor as `mesosc apply` and `mesosc restore` do: first as a review, and then with its approval."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from mesosc_rollout import session

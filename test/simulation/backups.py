@@ -1,7 +1,5 @@
 """The invariants of the backups that precede a risky change."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 

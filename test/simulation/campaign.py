@@ -1,7 +1,5 @@
 """Chooses scenarios, runs them, and counts the results."""
 
-from __future__ import annotations
-
 import random
 from collections import Counter
 from collections.abc import Iterator, Sequence

@@ -1,7 +1,5 @@
 """Virtual time. The executor blocks, so concurrent tasks are threads. Only one runs at a time, which makes runs repeatable."""
 
-from __future__ import annotations
-
 import heapq
 import itertools
 import threading

@@ -4,14 +4,11 @@ A command is a generator that yields the seconds for which it waits. Exchanging 
 test/integration interrupts the real scripts inside them. contract/cases.txt compares the model with the scripts.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from base64 import b64encode
 from collections.abc import Callable, Generator, Iterator
 from dataclasses import asdict, replace
-from typing import TypeVar
 
 from mesosc_rollout.facts.findings import parse_requirements
 from mesosc_rollout.hosts.connection import Command
@@ -21,8 +18,7 @@ from mesosc_rollout.inputs.types_generated import RequirementJson
 from .compiler import BundleFiles, Files
 from .host import HEALTHY, Archive, Attempt, Bundle, Data, Host, Restore, Service
 
-Value = TypeVar("Value")
-Waiting = Generator[float, None, Value]
+type Waiting[Value] = Generator[float, None, Value]
 
 PROBE_SECONDS = 10
 DISRUPTIVE = ("change", "revert", "pause", "hand_over", "take_over", "stop", "add_voter")
@@ -273,7 +269,7 @@ class Shell:
         if self._is_set("with_preflight"):
             self.do_preflight()
         same, wanted, bundles = set(), set(), {}
-        for name, digest, facts_digest in zip(words[::5], words[1::5], words[4::5]):
+        for name, digest, facts_digest in zip(words[::5], words[1::5], words[4::5], strict=False):
             if name.startswith(BUNDLE):
                 bundles[name] = (digest, facts_digest)
                 continue
@@ -295,7 +291,10 @@ class Shell:
         self.lines += [each.line for each in host.open_backups]
         for keyword, lists in (("machine", host.machines), ("intended", host.intended)):
             for owner, hosts in lists.items():
-                self.lines += [f"{keyword} {owner} {name} {address}" for name, address in zip(hosts[::2], hosts[1::2])]
+                self.lines += [
+                    f"{keyword} {owner} {name} {address}"
+                    for name, address in zip(hosts[::2], hosts[1::2], strict=False)
+                ]
         if any(line.startswith("ended ") for line in self.lines):
             found = [
                 re.match(r'1 (\S+) .*"goal":"([0-9a-f.]+)".*"commit":"([0-9a-f]*)"', each) for each in host.history

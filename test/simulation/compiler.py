@@ -1,7 +1,5 @@
 """Compiles projects with the real compiler, which runs in the parent process (driver.ts), and keeps them in memory."""
 
-from __future__ import annotations
-
 import json
 import re
 import shlex

@@ -1,7 +1,5 @@
 """No step takes an ensemble down while a voter has writes only in its memory."""
 
-from __future__ import annotations
-
 import unittest
 from dataclasses import fields, replace
 from unittest.mock import Mock

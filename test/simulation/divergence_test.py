@@ -1,7 +1,5 @@
 """The executor's rule for diverged servers passes the same cases as that of `status`. unittest.test.ts runs this file."""
 
-from __future__ import annotations
-
 import json
 import unittest
 from pathlib import Path

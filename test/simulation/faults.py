@@ -1,7 +1,5 @@
 """The faults that can occur during a run. Each affects one host, and lasts until `repair` unless noted otherwise."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import replace
 from typing import TYPE_CHECKING
@@ -17,7 +15,7 @@ if TYPE_CHECKING:
     from .scenario import Simulation
     from .world import World
 
-Inject = Callable[["Simulation", Host], None]
+type Inject = Callable[["Simulation", Host], None]
 
 
 def _service(simulation: Simulation, host: Host) -> Service:

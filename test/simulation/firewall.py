@@ -1,7 +1,5 @@
 """The invariant of firewalls: no command leaves a running voter unable to reach a running peer's election port."""
 
-from __future__ import annotations
-
 import re
 from ipaddress import ip_address, ip_network
 from typing import TYPE_CHECKING

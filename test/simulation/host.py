@@ -1,7 +1,5 @@
 """Simulated hosts: their files, data and processes, the init system, and the start guard (targets/runtime/host/guard)."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """The invariants of each run. quorum.py checks the writes, and scenario.py that the rollout can be finished."""
 
-from __future__ import annotations
-
 import json
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """One command of an operator. It is the executor's adapter to the simulated hosts, and to the virtual clock."""
 
-from __future__ import annotations
-
 import re
 import traceback
 from collections import deque

@@ -1,7 +1,5 @@
 """Runs `mesosc restart`, `stop` and `start` with faults. `Change.start` has the command, and `Change.after` a pending edit."""
 
-from __future__ import annotations
-
 import random
 from dataclasses import replace
 from unittest.mock import patch

@@ -1,7 +1,5 @@
 """The host commands of maintenance.sh."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from .commands import ExitError, Stage, Waiting

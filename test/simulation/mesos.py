@@ -1,7 +1,5 @@
 """A model of Mesos masters and agents. Masters find each other in ZooKeeper, and are configured only with a quorum."""
 
-from __future__ import annotations
-
 from collections import Counter
 from dataclasses import dataclass, replace
 from functools import cached_property, lru_cache

@@ -1,7 +1,5 @@
 """Faults of agents, frameworks and departed masters, which hit a rollout of any service, and their invariants."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 
@@ -15,7 +13,7 @@ if TYPE_CHECKING:
     from .scenario import Simulation
     from .world import World
 
-Inject = Callable[["Simulation", Host], None]
+type Inject = Callable[["Simulation", Host], None]
 
 
 def _agent_hosts(world: World) -> list[Host]:

@@ -3,8 +3,6 @@
 A name depends only on the run, and on the command that it is about and its label, so other commands can come and go.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Sequence
 

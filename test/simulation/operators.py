@@ -1,7 +1,5 @@
 """A simulated operator with a checkout, who compiles, rolls out, and follows its advice."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Sequence

@@ -1,7 +1,5 @@
 """Reading plan.json. unittest.test.ts runs this file."""
 
-from __future__ import annotations
-
 import json
 import unittest
 from types import SimpleNamespace

@@ -1,7 +1,5 @@
 """Runs the playbook's production code, without Ansible. ansible-replay.test.ts compares it with the real `ansible-playbook`."""
 
-from __future__ import annotations
-
 from mesosc_rollout.base.advice import PLAYBOOK
 from mesosc_rollout.hosts.adapter import Event
 from mesosc_rollout.playbook import request

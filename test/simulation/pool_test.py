@@ -1,7 +1,5 @@
 """The playbook's processes, after one of them was killed. unittest.test.ts runs this file."""
 
-from __future__ import annotations
-
 import os
 import runpy
 import unittest

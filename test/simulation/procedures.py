@@ -1,7 +1,5 @@
 """What an operator does outside a rollout: editing the members in the cluster file, and recovering a lost majority."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace

@@ -3,8 +3,6 @@
 Sets of hosts are the bits of an integer.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from typing import TYPE_CHECKING, Protocol
 

@@ -1,7 +1,5 @@
 """What a quorum is, and how the gate uses it. unittest.test.ts runs this file."""
 
-from __future__ import annotations
-
 import json
 import unittest
 from itertools import combinations

@@ -1,7 +1,5 @@
 """The warning about a Chronos that is listed as active, but has no scheduler. unittest.test.ts runs this file."""
 
-from __future__ import annotations
-
 import json
 import unittest
 from unittest.mock import Mock, patch

@@ -1,7 +1,5 @@
 """Conclusions from combinations of probe results that the generated scenarios rarely reach."""
 
-from __future__ import annotations
-
 import json
 import unittest
 from pathlib import Path
@@ -19,7 +17,9 @@ from mesosc_rollout.work.review import health_lines
 
 def summary(*statuses: str, stopped_by: str = "") -> list[str]:
     """The health line of an ensemble whose servers a, b and so on have these statuses."""
-    health = {(host, "zk"): ProbeResult(each, stopped_by=stopped_by) for host, each in zip("abc", statuses)}
+    health = {
+        (host, "zk"): ProbeResult(each, stopped_by=stopped_by) for host, each in zip("abc", statuses, strict=False)
+    }
     hosts = tuple(host for host, _ in health)
     group = SimpleNamespace(
         service="zk", members=hosts, voters=hosts, existing_members=(), retained="", is_ensemble=True
@@ -38,7 +38,7 @@ def stopped_with(*copies: str) -> DataOrder:
     probe_results = [
         ProbeResult("stopped", data_id=ids.get(name, name), epoch=int(epoch)) for name, epoch in map(str.split, copies)
     ]
-    return order_of(dict(zip("abcde", probe_results)))
+    return order_of(dict(zip("abcde", probe_results, strict=False)))
 
 
 class ProbeResults(unittest.TestCase):

@@ -1,7 +1,5 @@
 """The host commands of src/runtime/host/rollout/restore*.sh. test/integration interrupts the real scripts on real files."""
 
-from __future__ import annotations
-
 from copy import copy
 from dataclasses import replace
 

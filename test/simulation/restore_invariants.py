@@ -1,7 +1,5 @@
 """The invariants of a restore. It discards writes on purpose, but only once, and the old data returns only if the backup never served."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from mesosc_rollout.hosts.connection import Reply

@@ -1,7 +1,5 @@
 """Disables one safety rule of a restore at a time, like mutations.py."""
 
-from __future__ import annotations
-
 from unittest.mock import patch
 
 from mesosc_rollout.playbook import request

@@ -1,7 +1,5 @@
 """A restore: the disaster, faults during the restore, the operator's reaction, and the rollout that follows."""
 
-from __future__ import annotations
-
 import random
 from collections.abc import Iterator, Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """The invariants between a run's commands and its events: it keeps to its review, and reports every action."""
 
-from __future__ import annotations
-
 from collections import Counter
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """A scenario: a change, faults during its rollout, the operator's reaction, and the runs that complete it."""
 
-from __future__ import annotations
-
 import copy
 import json
 import re

@@ -1,7 +1,5 @@
 """Runs a sequence of operations. The operator follows the printed advice, and repairs a host only if nothing else helps."""
 
-from __future__ import annotations
-
 import copy
 import re
 from collections import Counter

@@ -1,7 +1,5 @@
 """Sequences of operations on one ensemble, each of which a host can miss. This module chooses them, and sequence_player.py runs them."""
 
-from __future__ import annotations
-
 import random
 from collections.abc import Iterator
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """The connection from a run to a simulated host."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from mesosc_rollout.base.errors import UnreachableError

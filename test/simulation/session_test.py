@@ -1,7 +1,5 @@
 """A run releases its locks even after a bug in the executor. unittest.test.ts runs this file."""
 
-from __future__ import annotations
-
 import unittest
 from unittest.mock import DEFAULT, MagicMock, patch
 

@@ -1,7 +1,5 @@
 """What the review of a maintenance says about transaction logs. No fault of the simulation stalls one."""
 
-from __future__ import annotations
-
 import unittest
 from unittest.mock import Mock
 

@@ -4,15 +4,13 @@ A key has what decides a quorum, and the records from which the executor infers 
 interchangeable. It omits the state file, which `mesosc apply` refreshes, and the history, locks and times on the hosts.
 """
 
-from __future__ import annotations
-
 from functools import cache
 
 from .compiler import Files
 from .host import Service
 from .quorum import Quorum
 
-Key = tuple[str, ...]
+type Key = tuple[str, ...]
 
 
 def key_of(model: Quorum, rebooted: tuple[str, ...]) -> Key:

@@ -4,8 +4,6 @@ A state is an idle world and a state file. An edge is one `mesosc apply` of the 
 its controller is killed at any moment: alone, with a reboot of the hosts that are changing, or in a power failure of all hosts.
 """
 
-from __future__ import annotations
-
 import copy
 import time
 from collections import deque

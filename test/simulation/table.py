@@ -1,7 +1,5 @@
 """Runs the short cases of rollout-answers.test.ts, and reads state files."""
 
-from __future__ import annotations
-
 import errno
 import json
 import re

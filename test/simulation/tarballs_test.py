@@ -1,7 +1,5 @@
 """Fetches tarballs from a mirror on loopback, and from local files."""
 
-from __future__ import annotations
-
 import io
 import os
 import ssl

@@ -1,7 +1,5 @@
 """Writes what each run has sent and reported into the directory TRACES, so that compare-traces.ts can compare two commits."""
 
-from __future__ import annotations
-
 import json
 import os
 import re

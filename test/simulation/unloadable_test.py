@@ -1,7 +1,5 @@
 """The advice after a server couldn't load a backup. unittest.test.ts runs this file."""
 
-from __future__ import annotations
-
 import unittest
 
 from mesosc_rollout.restore import unloadable

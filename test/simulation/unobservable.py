@@ -4,19 +4,16 @@ A fault is unobservable if the run got the same replies as it would have without
 acted differently then. The simulation is repeatable, so it finds out by running the scenario again without the fault.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator, Sequence
 from functools import cache
 from itertools import combinations
-from typing import TYPE_CHECKING, NamedTuple, Protocol, TypeVar
+from typing import TYPE_CHECKING, NamedTuple, Protocol
 
 if TYPE_CHECKING:
     from .invocation import Invocation
     from .world import World
 
-Fault = TypeVar("Fault")
 
 COUNTER = re.compile(r"^(report \S+ (?:pid|position)) (\w+)$", re.MULTILINE)
 """Clients and other processes advance these numbers too, so only their order is information."""
@@ -46,7 +43,7 @@ class Played(Protocol):
     def runs(self) -> list[Invocation]: ...
 
 
-def judge(played: Played, faults: Sequence[Fault], play_without: Callable[[tuple[Fault, ...]], Played]) -> None:
+def judge[Fault](played: Played, faults: Sequence[Fault], play_without: Callable[[tuple[Fault, ...]], Played]) -> None:
     """Turns each suspicion into a violation, or into an excused action."""
     world, replay = played.world, cache(play_without)
     # The other violations may be consequences of these, so they come last.
@@ -61,7 +58,7 @@ def judge(played: Played, faults: Sequence[Fault], play_without: Callable[[tuple
     world.violations.update(others)
 
 
-def _subsets(faults: Sequence[Fault]) -> Iterator[tuple[Fault, ...]]:
+def _subsets[Fault](faults: Sequence[Fault]) -> Iterator[tuple[Fault, ...]]:
     """The last fault is the most likely cause."""
     for size in range(1, len(faults) + 1):
         yield from combinations(reversed(faults), size)
@@ -71,7 +68,7 @@ def _is_excused(suspicion: Suspicion, played: Played, replayed: Played) -> bool:
     """Whether the same run gets the same replies in the replay, and its action does no harm there."""
     run, count = suspicion.action
     own, others = ([each for each in side.runs if each.name == run.name] for side in (played, replayed))
-    twin = next((other for each, other in zip(own, others) if each is run), None)
+    twin = next((other for each, other in zip(own, others, strict=False) if each is run), None)
     if twin is None or _comparable(twin.replies[:count]) != _comparable(run.replies[:count]):
         return False
     return suspicion._replace(action=Action(twin, count)) not in replayed.world.suspicions

@@ -1,7 +1,5 @@
 """Everything except the controller: the hosts, their services, and the time."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 
 from .backups import BackupWatch

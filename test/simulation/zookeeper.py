@@ -1,7 +1,5 @@
 """A model of a ZooKeeper ensemble: connections between servers, vote counting, and leader election."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 from functools import cache, cached_property, lru_cache

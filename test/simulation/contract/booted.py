@@ -1,7 +1,5 @@
 """The real side of the contract: a host that the parent process boots."""
 
-from __future__ import annotations
-
 import subprocess
 from functools import cached_property
 from hashlib import sha256

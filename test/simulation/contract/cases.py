@@ -1,7 +1,5 @@
 """Reads cases.txt, and finds the commands and faults that it doesn't cover."""
 
-from __future__ import annotations
-
 import ast
 import re
 import shlex

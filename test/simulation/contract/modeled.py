@@ -1,7 +1,5 @@
 """The modeled side of the contract. booted.sh is the counterpart."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 from types import SimpleNamespace
@@ -128,7 +126,7 @@ class ModeledHost:
         yield from ((f"{each.service} backup", each.line.split(" ", 2)[2]) for each in host.open_backups)
         for kind, lists in (("machines", host.machines), ("intended", host.intended)):
             for owner, words in lists.items():
-                for name, address in zip(words[::2], words[1::2]):
+                for name, address in zip(words[::2], words[1::2], strict=False):
                     yield f"{kind}-{owner.replace(' ', '-')}", f"{owner} {name} {address}"
         for name, bundle in host.bundles.items():
             archive, facts = bundle.files.digests

@@ -1,7 +1,5 @@
 """Plays a section of cases.txt, and writes a transcript in which booted and modeled hosts can be compared."""
 
-from __future__ import annotations
-
 import re
 import shlex
 from base64 import b64decode

@@ -13,8 +13,6 @@ The request is a JSON object on standard input:
 The output is `{"stale": "This checkout is stale: it lacks the last change (…). …", "warnings": []}`. `stale` is "" otherwise.
 """
 
-from __future__ import annotations
-
 import json
 import sys
 from pathlib import Path

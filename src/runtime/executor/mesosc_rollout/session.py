@@ -1,7 +1,5 @@
 """One run of a rollout, a restore or a maintenance, from the lock to the summary. This is the place to start reading."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from functools import partial

@@ -4,8 +4,6 @@ The executor and the host scripts write the placeholders `[[term]]` and `[[term 
 with its own commands and flags. A term with a capital letter begins a sentence.
 """
 
-from __future__ import annotations
-
 import re
 import secrets
 import shlex

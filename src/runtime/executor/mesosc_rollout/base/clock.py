@@ -1,7 +1,5 @@
 """The controller's clock, which the simulation replaces with a virtual one."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Protocol
 

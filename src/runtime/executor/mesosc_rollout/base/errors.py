@@ -1,7 +1,5 @@
 """The errors that end an action early."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 

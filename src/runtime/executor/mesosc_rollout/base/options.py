@@ -1,14 +1,10 @@
 """The variables with which the operator controls a run."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Mapping
 from difflib import get_close_matches
-from typing import Literal, NamedTuple, TypeVar
+from typing import Literal, NamedTuple
 
 from .errors import RolloutError
-
-Value = TypeVar("Value")
 
 PREFIX = "mesosc_"
 UNKNOWN = "unknown"
@@ -122,7 +118,7 @@ class Options:
         nothing: dict[str, str] = {}
         return self._read("install", nothing, _commands, "a command for each service").get(service, "")
 
-    def _read(self, name: str, default: Value, parse: Callable[[object], Value], expected: str) -> Value:
+    def _read[Value](self, name: str, default: Value, parse: Callable[[object], Value], expected: str) -> Value:
         try:
             value = self._variable(PREFIX + name)
             return default if value is None else parse(value)

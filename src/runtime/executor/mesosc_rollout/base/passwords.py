@@ -1,7 +1,5 @@
 """Masks passwords that aren't declared as secrets, as src/support/plain-passwords.ts does. Both pass the same test cases."""
 
-from __future__ import annotations
-
 import re
 from functools import lru_cache
 

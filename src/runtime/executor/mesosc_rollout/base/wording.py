@@ -1,13 +1,7 @@
 """Helpers for messages."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Mapping
-from typing import TypeVar
-
-Key = TypeVar("Key")
-Item = TypeVar("Item")
 
 
 def with_names(message: str, names: Mapping[str, str]) -> str:
@@ -26,7 +20,7 @@ def listed(names: Iterable[str]) -> str:
     return " and ".join(filter(None, [", ".join(shown[:-1]), *shown[-1:]]))
 
 
-def by_key(pairs: Iterable[tuple[Key, Item]]) -> dict[Key, list[Item]]:
+def by_key[Key, Item](pairs: Iterable[tuple[Key, Item]]) -> dict[Key, list[Item]]:
     """Groups the items by key, and keeps their order. Messages use this to list all hosts with the same text in one line."""
     groups: dict[Key, list[Item]] = {}
     for key, item in pairs:

@@ -13,8 +13,6 @@ Suppose that a change from A to B was interrupted on z1, and the cluster file no
     records_on_disk     [A] or [B], whichever has the voters that are in z1's files; [A, B] if that is unknown
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass
 from functools import cached_property
@@ -34,9 +32,9 @@ from .membership import quorum_in, votes_needed
 from .ownership import Ownership
 from .reachability import ConnectionTests
 
-ProbeResults = Mapping[tuple[str, str], ProbeResult]
+type ProbeResults = Mapping[tuple[str, str], ProbeResult]
 """By host and service."""
-Presence = Literal["deployed", "imported", "wiped", "new", "unknown"]
+type Presence = Literal["deployed", "imported", "wiped", "new", "unknown"]
 
 
 class Cluster:

@@ -1,7 +1,5 @@
 """Decides which copies of a group's data are current. `mesosc restore` ranks copies by the same rules (fixtures/data-order.json)."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Mapping, Sequence
@@ -13,7 +11,7 @@ from typing import Literal
 from ..facts.probe_result import NOT_RUNNING, ProbeResult
 from ..inputs.plan import Group
 
-DataStatus = Literal["current", "older", "foreign", "unknown"]
+type DataStatus = Literal["current", "older", "foreign", "unknown"]
 """`older` data is from before the latest restore, and `foreign` data has another history."""
 
 

@@ -7,8 +7,6 @@ If z2 and z3 of three ZooKeeper servers have lost their data, `describe_certain_
 to `mesosc explain restore-masters`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 
 from ..base.advice import placeholder

@@ -1,7 +1,5 @@
 """Who votes in the middle of a membership change, and how to postpone the rest of that change."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Literal

@@ -11,8 +11,6 @@ Suppose that z3 at 192.0.2.3 is removed from the cluster file, and z1 and z2 sta
 file or the host list of z1 or z2 has it. Once a rollout has deleted it from all of them, it is in `removed`.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass

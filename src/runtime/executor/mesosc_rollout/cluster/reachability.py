@@ -5,8 +5,6 @@ each can connect to the other. src/operations/status/members/reachability.ts has
 the cases that both must pass.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable
 from typing import NamedTuple
 

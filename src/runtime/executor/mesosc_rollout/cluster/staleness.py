@@ -20,8 +20,6 @@ A checkout has to include the latest deployment, and after a restore also the ea
 The history writes the owner "prod 1a2b", a cluster's name and ID, as "prod-1a2b".
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass

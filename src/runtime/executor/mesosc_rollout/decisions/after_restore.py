@@ -4,8 +4,6 @@ A rollout refuses to run during a restore, and resyncs the members that missed o
 data aside, so that it copies the data from the others. A restore is identified by its epoch, which grows with each restore.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from ..base.errors import RolloutError

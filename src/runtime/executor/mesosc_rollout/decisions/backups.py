@@ -15,11 +15,9 @@ A plan that was compiled without a state file has a backup step just in case, an
 (their configurations) instead.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, replace
 from functools import cached_property
 from hashlib import sha256
 
@@ -44,7 +42,7 @@ class BackupOrder:
 
     id: str = ""
     state_digests: str = ""
-    reasons: Mapping[tuple[str, str], str] = field(default_factory=dict)
+    reasons: Mapping[tuple[str, str], str] = frozendict()
     """The backups to take, as keys of RISKS by host and service. A master takes its backup while a step has stopped it."""
     stale: frozenset[str] = frozenset()
     """The hosts that save their data although no member of their ensemble is known to be healthy."""

@@ -5,8 +5,6 @@ outdated backup script, `bundle_changes` returns `BundleChange("z2", "bundle@zoo
 action is "repair" instead if the files were edited on the host.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 

@@ -8,8 +8,6 @@ one skips the gap, so its digests disagree, and the gate refuses the next restar
 digests.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 
 from ..base.advice import flag

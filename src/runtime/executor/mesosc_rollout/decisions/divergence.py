@@ -12,8 +12,6 @@ two can be wrong, so a culprit is only named if a majority of the voters is agai
 src/operations/status/counters/find-divergence.ts has the same rule. test/helpers/divergence-cases.json has the cases for both.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from typing import cast

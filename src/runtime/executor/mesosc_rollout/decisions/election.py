@@ -9,8 +9,6 @@ The election leaves no trace on the hosts, so each run repeats it until a master
 follow it have ended the old quorum. `stopAndElect` in src/operations/plan/steps/stage-steps.ts plans these steps.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 from dataclasses import replace
 

@@ -12,8 +12,6 @@ returning_data.py runs earlier, and starts the voters with the data that they ke
 advice.
 """
 
-from __future__ import annotations
-
 import re
 import shlex
 from collections.abc import Iterator, Sequence

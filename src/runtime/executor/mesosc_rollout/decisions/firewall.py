@@ -15,8 +15,6 @@ The first column also loads temporary rules, which admit all four servers to por
 192.0.2.1, .2 and .4 remain.
 """
 
-from __future__ import annotations
-
 from collections.abc import Container, Iterator, Sequence
 from dataclasses import dataclass, replace
 

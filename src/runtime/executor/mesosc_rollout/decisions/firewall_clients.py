@@ -4,8 +4,6 @@ If 192.0.2.9 is connected to port 2181 of z1, and no `client` in the cluster fil
 "the firewall would cut off 192.0.2.9, which is connected to port 2181".
 """
 
-from __future__ import annotations
-
 from collections.abc import Container, Iterator, Sequence
 from ipaddress import ip_address
 

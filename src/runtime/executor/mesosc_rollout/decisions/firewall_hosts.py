@@ -1,7 +1,5 @@
 """What the decisions about firewalls need to know of each host: its rules, and its part in the steps."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -14,7 +12,7 @@ from ..inputs.firewall_rules import SUFFIX, Rule, parse_rules, union
 from ..inputs.plan import Step
 from ..inputs.records import BUNDLE
 
-Rules = dict[str, Rule]
+type Rules = dict[str, Rule]
 """By name."""
 
 

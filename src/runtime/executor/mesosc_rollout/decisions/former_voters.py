@@ -10,8 +10,6 @@ marked `unreached`. If the cluster file then declares z3 again, the plan treats 
 instead. The Mesos masters have no list of their peers, so only their `quorum` setting shows how many they are.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from ..base.errors import RolloutError

@@ -6,8 +6,6 @@ Both functions take the remaining steps of a rollout, and return as many. A step
     stop m2, start m4, stop m3, start m5
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
@@ -62,5 +60,5 @@ def restarted_together(steps: Sequence[Step], group: Group, probe_results: Mappi
     )
     # Each step ends with a check for a leader, so the former masters are removed after the restart.
     skipped = [replace(step, hosts=(), unreachable=()) for step in own if step not in stops]
-    replacements = dict(zip(places, [restart, *stops, *skipped]))
+    replacements = dict(zip(places, [restart, *stops, *skipped], strict=False))
     return [replacements.get(index, step) for index, step in enumerate(steps)]

@@ -5,8 +5,6 @@ is missing on z1, so the rollout stops with "zookeeper has lost its majority …
 rollout continues.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from ..base.errors import RolloutError

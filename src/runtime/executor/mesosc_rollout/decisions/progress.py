@@ -6,8 +6,6 @@ one phase, a host's progress is 0 with its old record, 1 with the phase's, and 2
 `[[Replan]]` is a placeholder for the advice to make a new plan.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 

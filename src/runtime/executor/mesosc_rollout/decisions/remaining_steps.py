@@ -8,8 +8,6 @@ called phases. A pending record is what an interrupted change was deploying. A r
 the others.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 

@@ -11,8 +11,6 @@ src/operations/plan/strategy):
 A record is a server's configuration, and its `voters` are the `server.N` lines. A step without hosts is skipped.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
@@ -23,7 +21,7 @@ from ..inputs.plan import EMPTY_STEP, Group, Step
 from ..inputs.records import Record
 from ..inputs.state_file import State
 
-Voters = Mapping[str, object]
+type Voters = Mapping[str, object]
 
 
 def with_fallbacks(steps: Sequence[Step], cluster: Cluster, state: State) -> list[Step]:

@@ -1,7 +1,5 @@
 """The members that have to restart or to resync, whatever the plan says. A resync replaces a member's data with a copy from the others."""
 
-from __future__ import annotations
-
 from ..cluster.cluster import Cluster
 from ..inputs.plan import Group
 

@@ -17,8 +17,6 @@ ID that this cluster generates, or the majority's, or the leader's. A copy with 
 a restore, and otherwise "foreign". If no ID prevails, no copy is either. `[[…]]` is a placeholder for advice.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property

@@ -4,8 +4,6 @@
 and `source` name parts of the group, such as "joining", instead of hosts. `_with_hosts` fills those in.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace

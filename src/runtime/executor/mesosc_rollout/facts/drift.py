@@ -10,8 +10,6 @@ Drift is a manual edit of a deployed file. Each line has three versions of one f
 If FOUND has `tickTime=3000`, and the other two have `tickTime=2000`, the `changes` are `("tickTime 3000 → 2000",)`.
 """
 
-from __future__ import annotations
-
 import base64
 import re
 from collections.abc import Collection, Iterator, Sequence

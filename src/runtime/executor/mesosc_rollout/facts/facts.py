@@ -3,8 +3,6 @@
 host/rollout/gather.sh prints one fact per line, starting with a keyword, and lists the format of each line.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
@@ -144,7 +142,7 @@ class Facts:
 
     # The services, compared with the compiled output.
 
-    files: Mapping[str, str] = field(default_factory=dict)
+    files: Mapping[str, str] = frozendict()
     """The state of each service's files: `same` as compiled, `changed`, `new` on this host, or `off` if it must not run."""
     drifted_services: frozenset[str] = frozenset()
     """The services whose files differ from those of their last rollout."""
@@ -158,23 +156,23 @@ class Facts:
     """The services on this host that the plan removes from at least one host."""
     handover_blockers: tuple[tuple[str, str], ...] = ()
     """The imported services that can't be handed over, each with a message that gives the reason."""
-    probe_results: Mapping[str, ProbeResult] = field(default_factory=dict)
+    probe_results: Mapping[str, ProbeResult] = frozendict()
     """The health and the data of each deployed service."""
     volatile_data: tuple[tuple[str, str, str], ...] = ()
     """The data directories that a reboot may erase: the service, `volatile` or `unknown`, and a description. Only read before a reboot."""
 
     # The results of earlier rollouts.
 
-    owners: Mapping[str, str] = field(default_factory=dict)
+    owners: Mapping[str, str] = frozendict()
     """The cluster that owns each deployed service. It is empty if an early version of mesosc deployed the service."""
-    records: Mapping[str, Record] = field(default_factory=dict)
+    records: Mapping[str, Record] = frozendict()
     """The deployed configuration of each service, unless it equals the compiled one."""
-    pending_records: Mapping[str, Record] = field(default_factory=dict)
+    pending_records: Mapping[str, Record] = frozendict()
     """The configuration that an interrupted change was deploying, by service, or that of an earlier one if it is still in place."""
-    records_on_disk: Mapping[str, Record] = field(default_factory=dict)
+    records_on_disk: Mapping[str, Record] = frozendict()
     """For the same services, if their files show voters: the configuration in `pending_records` or in `records` that has those."""
-    bundles: Mapping[str, DeployedBundle] = field(default_factory=dict)
-    removed_services: Mapping[str, int | None] = field(default_factory=dict)
+    bundles: Mapping[str, DeployedBundle] = frozendict()
+    removed_services: Mapping[str, int | None] = frozendict()
     """The services that a rollout has removed from this host.
 
     If the whole group was removed, the value is its last quorum. It is 0 if other members kept the data, and None if that
@@ -187,16 +185,16 @@ class Facts:
 
     # The addresses of each cluster's hosts, by owner.
 
-    deployed_addresses: Mapping[str, frozenset[str]] = field(default_factory=dict)
+    deployed_addresses: Mapping[str, frozenset[str]] = frozendict()
     """The addresses after the cluster's last complete rollout."""
-    pending_addresses: Mapping[str, frozenset[str]] = field(default_factory=dict)
+    pending_addresses: Mapping[str, frozenset[str]] = frozendict()
     """The addresses in a rollout that has begun, but hasn't finished."""
-    node_addresses: Mapping[str, frozenset[str]] = field(default_factory=dict)
+    node_addresses: Mapping[str, frozenset[str]] = frozendict()
     """The addresses in either list that are listed with a node name. A former host is listed by its address alone."""
 
     # The progress of operations that a later run can resume.
 
-    restores: Mapping[str, RestoreProgress] = field(default_factory=dict)
+    restores: Mapping[str, RestoreProgress] = frozendict()
     """The last restore of each service."""
     stopped_for_restore: frozenset[str] = frozenset()
     """The services that a restore has stopped, and that the start guard keeps from starting."""
@@ -220,13 +218,13 @@ class Facts:
 
     drift: tuple[FileDrift, ...] = ()
     """How the files of the drifted services and bundles differ."""
-    leftover_data: Mapping[str, ProbeResult] = field(default_factory=dict)
+    leftover_data: Mapping[str, ProbeResult] = frozendict()
     """A probe of each server or master that isn't deployed here yet, which shows any data that is left in its directories."""
-    archives: Mapping[str, Archives] = field(default_factory=dict)
+    archives: Mapping[str, Archives] = frozendict()
     """By the name of each group that has no data; see work/archives.py."""
-    unrecorded_members: Mapping[str, ProbeResult] = field(default_factory=dict)
+    unrecorded_members: Mapping[str, ProbeResult] = frozendict()
     """A probe of each server or master that is in the state file but has no files here, as on a reinstalled host."""
-    leaving_voter_probe_results: Mapping[str, ProbeResult] = field(default_factory=dict)
+    leaving_voter_probe_results: Mapping[str, ProbeResult] = frozendict()
     """A probe of each leaving server whose vote the plan needs, unless its health checks are turned off."""
     missed_restore: frozenset[str] = frozenset()
     """The services whose data is from before the latest restore. `mark_late_members` infers that from all members."""

@@ -1,7 +1,5 @@
 """Reads the output of the preflight script (host/preflight/run.sh). The compiler has decided what each outcome means."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass

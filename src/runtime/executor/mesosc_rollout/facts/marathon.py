@@ -1,7 +1,5 @@
 """Marathon's view of its apps and pods. The masters know neither their intended size, nor the results of Marathon's own checks."""
 
-from __future__ import annotations
-
 import json
 from collections import Counter
 from collections.abc import Mapping, Sequence
@@ -38,7 +36,7 @@ def parse_apps(apps_page: Sequence[str], pods_page: Sequence[str]) -> Apps | NoA
     try:
         pods = _body(pods_page) if _status(pods_page) == "200" else []
         return _apps({"apps": _body(apps_page)["apps"], "pods": pods})  # type: ignore[index]
-    except (ValueError, TypeError, KeyError):
+    except ValueError, TypeError, KeyError:
         return NoApps("its answer is incomplete")
 
 

@@ -1,7 +1,5 @@
 """The leading master's view of the cluster: its agents and frameworks. host/rollout/masters.sh fetches the pages."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -9,10 +7,10 @@ from typing import Literal
 
 from .probe_result import words_after
 
-Json = Mapping[str, object]
-Absence = Literal["silent", "leaderless", "refused", "unreachable"]
+type Json = Mapping[str, object]
+type Absence = Literal["silent", "leaderless", "refused", "unreachable"]
 ABSENCES: tuple[Absence, ...] = ("silent", "leaderless", "refused")
-Health = Literal["healthy", "unhealthy", "undecided"]
+type Health = Literal["healthy", "unhealthy", "undecided"]
 """A task without a health check is healthy. One that has a check is undecided until its first result."""
 ACTIVE_STATES = ("TASK_STAGING", "TASK_STARTING", "TASK_RUNNING", "TASK_KILLING")
 
@@ -80,7 +78,7 @@ class MasterState:
     """When the master state was fetched, by the controller's clock."""
     leader: str
     clock: int
-    agents: Mapping[str, Agent] = field(default_factory=dict)
+    agents: Mapping[str, Agent] = frozendict()
     """By ID."""
     recovering: frozenset[str] = frozenset()
     """The agents in the registry that haven't registered with this leader yet."""
@@ -93,7 +91,7 @@ class MasterState:
     running_tasks: int = 0
     tasks: tuple[MesosTask, ...] = ()
     """The tasks that the masters don't hide, including those that have ended recently."""
-    registrations: Mapping[Framework, float] = field(default_factory=dict)
+    registrations: Mapping[Framework, float] = frozendict()
     """The time of each framework's latest registration, by the leader's clock. Only available if the tasks were fetched."""
 
     def registered_since(self, time: float) -> list[Framework]:
@@ -157,7 +155,7 @@ def parse_master_state(lines: Sequence[str], time: float) -> MasterState | NoMas
         return NoMasterState("silent", f"The masters can't be queried: {' '.join(lines)[-200:]}")
     try:
         return _master_state(lines, time)
-    except (ValueError, TypeError, KeyError):
+    except ValueError, TypeError, KeyError:
         return NoMasterState("silent", "The answer of the leading master is incomplete.")
 
 

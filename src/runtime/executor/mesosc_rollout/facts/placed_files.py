@@ -4,8 +4,6 @@ A run replaces the record of that change before it replaces the files. If it is 
 earlier interrupted change, which no record describes.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 

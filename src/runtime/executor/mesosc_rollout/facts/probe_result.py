@@ -4,10 +4,8 @@ The lines `report zookeeper status leading`, `report zookeeper data present` and
 `ProbeResult("leading", data="present")`. Its `describe("z1")` is "z1 is the leader".
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 
 HEALTHY = ("working", "leading", "sole", "forwarding")
 NOT_RUNNING = ("new", "stopped", "paused")
@@ -93,7 +91,7 @@ class ProbeResult:
     """A process that holds the service's port, but isn't part of the service."""
     connectivity_problem: str = ""
     """Why the peers couldn't connect to the service after a restart."""
-    peer_problems: Mapping[str, str] = field(default_factory=dict)
+    peer_problems: Mapping[str, str] = frozendict()
     """Why the service couldn't connect to a peer after a restart, by peer."""
     expired_peers: tuple[str, ...] = ()
     """The peers whose problem is an expired certificate."""

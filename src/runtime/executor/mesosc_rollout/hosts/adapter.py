@@ -1,7 +1,5 @@
 """What a run requires of its surroundings. There is an adapter for SSH, one for Ansible, and one for the simulation."""
 
-from __future__ import annotations
-
 import os
 import secrets
 import time
@@ -9,7 +7,7 @@ from abc import ABC, abstractmethod
 from collections.abc import Callable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
-from typing import Literal, TypedDict, Union
+from typing import Literal, TypedDict
 
 from ..base.options import Options
 from ..facts.lock import Holder
@@ -33,7 +31,7 @@ class DiffEvent(TypedDict):
     differences: list[Difference]
 
 
-Event = Union[ReviewEvent, DiffEvent, ActionEvent, EndEvent]
+type Event = ReviewEvent | DiffEvent | ActionEvent | EndEvent
 """The messages in an event still have their placeholders for advice, which each adapter renders with its own flags."""
 
 

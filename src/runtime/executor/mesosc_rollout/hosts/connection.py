@@ -1,9 +1,7 @@
 """What the executor requires of a connection to a host. Each adapter provides one, and so does the failure simulation."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, replace
 from functools import lru_cache
 from shlex import join, quote
 from typing import Literal, Protocol
@@ -27,7 +25,7 @@ class Command:
     script: str
     """The path of the script, relative to the output directory."""
     words: tuple[str, ...]
-    variables: Mapping[str, str] = field(default_factory=dict)
+    variables: Mapping[str, str] = frozendict()
     seconds: float = 60
     """The deadline."""
     input: bytes = b""
@@ -51,7 +49,7 @@ class Reply:
     """Standard output, and then standard error."""
 
 
-Phase = Literal["survey", "preparation", "bundles", "step", "check", "recovery", "restore", "undo", "release"]
+type Phase = Literal["survey", "preparation", "bundles", "step", "check", "recovery", "restore", "undo", "release"]
 
 
 @dataclass(frozen=True)

@@ -1,7 +1,5 @@
 """Reports the progress of a run: each action when it starts on a host, and when it has ended there."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Literal, NamedTuple, cast

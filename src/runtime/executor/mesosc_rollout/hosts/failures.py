@@ -1,15 +1,10 @@
 """The failures of a run. The first one halts all further steps, but neither the rollback nor the release of the lock."""
 
-from __future__ import annotations
-
 import traceback
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import Generic, TypeVar
 
 from ..base.errors import RolloutError, UnreachableError
-
-Value = TypeVar("Value")
 
 ROLLBACK = -1
 """The index of the step that rolls back a failed one."""
@@ -26,7 +21,7 @@ class Failure:
 
 
 @dataclass(frozen=True)
-class Attempt(Generic[Value]):
+class Attempt[Value]:
     value: Value | None = None
     """None if the action has failed, or was skipped."""
     cause: str = ""
@@ -45,7 +40,7 @@ class Failures:
     def add(self, error: RolloutError, host: str = "", step: int | None = None) -> None:
         self._failures.append(Failure(self._now(), host, step, error))
 
-    def attempt(self, action: Callable[[], Value], host: str = "", step: int | None = None) -> Attempt[Value]:
+    def attempt[Value](self, action: Callable[[], Value], host: str = "", step: int | None = None) -> Attempt[Value]:
         """Turns any exception into a failure, because even a bug must not skip the release of the lock."""
         try:
             return Attempt(action())

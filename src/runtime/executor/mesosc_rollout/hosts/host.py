@@ -7,8 +7,6 @@ The lock keeps other runs off the host. A command that disrupts a service also n
 issues for a limited time. A bundle is a set of node-level files, such as a firewall.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, replace

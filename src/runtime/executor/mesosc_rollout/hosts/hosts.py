@@ -6,10 +6,7 @@ No exception escapes: it becomes a failure of the run. Actions that are under wa
 are skipped, unless they run `despite_failure`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
-from typing import TypeVar
 
 from ..base.clock import Clock
 from .adapter import Adapter
@@ -17,8 +14,6 @@ from .connection import Label
 from .events import Action, Events
 from .failures import Attempt, Failures
 from .host import Host
-
-Value = TypeVar("Value")
 
 
 class Hosts:
@@ -48,13 +43,13 @@ class Hosts:
             is_rollout=self._is_rollout,
         )
 
-    def unless_halted(self, label: Label, action: Callable[[], Value]) -> Attempt[Value]:
+    def unless_halted[Value](self, label: Label, action: Callable[[], Value]) -> Attempt[Value]:
         """For an action that contacts several hosts, one after another."""
         if self.failures.halts(label.step_index):
             return Attempt()
         return self.failures.attempt(action, step=label.step_index)
 
-    def on(
+    def on[Value](
         self, name: str, label: Label, action: Callable[[Host], Value | None], *, despite_failure: bool = False
     ) -> Attempt[Value]:
         def act() -> Value | None:

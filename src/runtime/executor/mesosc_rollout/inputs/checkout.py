@@ -8,8 +8,6 @@
     aliases     see `digest_aliases`
 """
 
-from __future__ import annotations
-
 import hmac
 import json
 import os
@@ -152,7 +150,7 @@ def _run_git(directory: Path, *words: str) -> str | None:
         result = subprocess.run(
             command, stdin=subprocess.DEVNULL, capture_output=True, timeout=30, check=True, env={**os.environ, **paths}
         )
-    except (OSError, subprocess.SubprocessError):
+    except OSError, subprocess.SubprocessError:
         return None
     return result.stdout.decode(errors="surrogateescape").rstrip("\n")
 

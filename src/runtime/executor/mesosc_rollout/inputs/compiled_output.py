@@ -1,7 +1,5 @@
 """The files that `mesosc compile` wrote."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from dataclasses import replace

@@ -1,11 +1,9 @@
 """Validates the fields of stored records, like src/compiler/record/fields.ts. readers_generated.py combines these functions."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Mapping, Sequence
 
-Read = Callable[[object, str], None]
+type Read = Callable[[object, str], None]
 """Takes a value and the name of its field. Raises ValueError, whose message never contains the value."""
 
 MISSING = object()

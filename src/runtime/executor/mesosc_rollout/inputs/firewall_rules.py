@@ -1,7 +1,5 @@
 """The rules of a firewall as sets of ports and addresses. src/compiler/record/firewall-rules.ts defines their notation."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterable, Iterator, Mapping

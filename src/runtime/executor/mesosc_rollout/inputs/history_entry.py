@@ -1,10 +1,8 @@
 """A line of a host's history: who applied what. docs/internals/records.md describes the format."""
 
-from __future__ import annotations
-
 import json
 import re
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 from typing import NamedTuple
 
 from .records import NewerFormatError
@@ -81,7 +79,7 @@ class HistoryEntry(NamedTuple):
 
     def describe(self) -> str:
         """`ops@build1, 2026-12-21 14:05 UTC, commit 41c9e07, mesosc 0.6.0`"""
-        parts = [self.by, f"{datetime.fromtimestamp(self.time, timezone.utc):%Y-%m-%d %H:%M} UTC"]
+        parts = [self.by, f"{datetime.fromtimestamp(self.time, UTC):%Y-%m-%d %H:%M} UTC"]
         if self.commit:
             parts.append(f"commit {self.commit[:7]}{' with uncommitted changes' if self.uncommitted else ''}")
         if self.overrides:
@@ -105,13 +103,13 @@ class HistoryEntry(NamedTuple):
             fields.update(retains="", adds_nothing=False, ended=0, services="", remaining="")
             fields.update({**json.loads(details), "cluster": cluster, "run": run, "outcome": outcome})
             found = HistoryEntry._make(fields[name] for name in HistoryEntry._fields)
-            is_typed = all(type(value) is type(default) for value, default in zip(found, HistoryEntry()))
+            is_typed = all(type(value) is type(default) for value, default in zip(found, HistoryEntry(), strict=False))
             # The commit is validated, because it becomes an argument of git.
             is_valid = is_typed and re.fullmatch("[0-9a-f]*", found.commit)
             if is_valid and all(
                 (each.describe() + each.steps).isprintable() for each in (found, *found.effective_deployments)
             ):
                 return found
-        except (ValueError, TypeError, KeyError, OverflowError, OSError):
+        except ValueError, TypeError, KeyError, OverflowError, OSError:
             pass
         raise ValueError("the latest deployment in history-* is unreadable; delete its line")

@@ -3,18 +3,16 @@
 src/operations/plan/steps/step-kinds.ts defines the same kinds for the planner.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Literal
 
 from .types_generated import PlannedStepAction
 
-Action = Literal[PlannedStepAction, "rollback", "cycle", "halt", "resume", "update", "repair", "remove"]
-Routine = Literal[
+type Action = Literal[PlannedStepAction, "rollback", "cycle", "halt", "resume", "update", "repair", "remove"]
+type Routine = Literal[
     "change", "take_over", "pause", "stop", "extend", "step_down", "back_up", "maintain", "update_bundles"
 ]
-Evidence = Literal["deployed", "removed", "backed_up", "later_steps"]
+type Evidence = Literal["deployed", "removed", "backed_up", "later_steps"]
 
 
 @dataclass(frozen=True)

@@ -10,19 +10,15 @@ compares the plan with the hosts, and sets `hosts` to the nodes that still need 
 the fields of the generated base classes.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Collection, Iterable, Mapping
-from dataclasses import dataclass, field, fields
+from dataclasses import dataclass, fields
 from functools import cached_property
-from typing import TypeVar, cast
+from typing import cast
 
 from .kinds import KINDS, Action, Kind
 from .quorum import Quorum, majority
 from .types_generated import OPTIONAL_IN_PLAN, PlanFile, PlannedGroup, PlannedStep, PlannedStepNeeds
-
-Parsed = TypeVar("Parsed")
 
 
 @dataclass(frozen=True)
@@ -73,7 +69,7 @@ class Step(PlannedStep):
     That applies to the masters' election without a spare vote, and to a rolling restart after an interrupted change gave a
     voter another quorum.
     """
-    leftovers: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
+    leftovers: Mapping[str, tuple[str, ...]] = frozendict()
     """For the last step, which has no service: the services to remove, by host."""
 
     @cached_property
@@ -120,7 +116,7 @@ EMPTY_STEP = Step("stop")
 class Group(PlannedGroup):
     """The hosts that run one role's service. Only an ensemble and the masters have `voters`."""
 
-    in_advance: Mapping[str, tuple[Step, ...]] = field(default_factory=dict)
+    in_advance: Mapping[str, tuple[Step, ...]] = frozendict()
     """Templates for unplanned steps, by the numbers of joining and leaving nodes, such as "1 0", or "any" without voters."""
     fallback: tuple[Step, ...] = ()
     """The steps of a replacement if the leaving server, `retained`, can't keep voting until the end."""
@@ -272,7 +268,7 @@ def _steps(written: Iterable[Mapping[str, object]]) -> tuple[Step, ...]:
     return tuple(steps)
 
 
-def _parse(kind: type[Parsed], base: type, written: Mapping[str, object], **parts: object) -> Parsed:
+def _parse[Parsed](kind: type[Parsed], base: type, written: Mapping[str, object], **parts: object) -> Parsed:
     """Copies the fields of the generated `base`, whose keys are in camel case. `parts` take precedence."""
     values = {}
     for each in fields(base):

@@ -3,8 +3,6 @@
 src/compiler/model/quorum.ts does the same, and both pass the cases in test/helpers/quorums.json.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 

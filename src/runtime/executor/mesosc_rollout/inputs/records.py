@@ -1,7 +1,5 @@
 """Records: the configuration of one service or bundle on one host, as a line of JSON. docs/internals/records.md describes the format."""
 
-from __future__ import annotations
-
 import hmac
 import json
 import math
@@ -161,7 +159,7 @@ def _parse_object(line: str) -> dict[str, object]:
         raise ValueError("the line is not text in UTF-8, or in UTF-16 with a byte-order mark")
     try:
         fields = _DECODER.decode(line)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         raise ValueError("the line is truncated or is not JSON") from None
     if not isinstance(fields, dict):
         raise ValueError("the line is not a JSON object")
@@ -208,7 +206,7 @@ def stored_secret(text: str, key: bytes) -> dict[str, str]:
 def digest_like(value: object, model: object, key: bytes) -> object:
     """Replaces each string in a value with its digest, if `model` has a digest with the same key in that place."""
     if isinstance(value, list) and isinstance(model, list) and len(value) == len(model):
-        return [digest_like(item, other, key) for item, other in zip(value, model)]
+        return [digest_like(item, other, key) for item, other in zip(value, model, strict=False)]
     if not isinstance(value, str) or not isinstance(model, dict) or "secret" not in model:
         return value
     secret = stored_secret(value, key)
@@ -222,5 +220,5 @@ def _compare(left: object, right: object) -> bool | None:
     old, new = json.dumps(left, sort_keys=True), json.dumps(right, sort_keys=True)
     if SECRET.sub("{}", old) != SECRET.sub("{}", new):
         return False
-    secrets = zip(SECRET.findall(old), SECRET.findall(new))
+    secrets = zip(SECRET.findall(old), SECRET.findall(new), strict=False)
     return False if any(one[0] == other[0] and one[1] != other[1] for one, other in secrets) else None

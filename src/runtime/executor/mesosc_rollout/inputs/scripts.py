@@ -3,15 +3,13 @@
 `[[Recompile]]` in a message is a placeholder for the advice to compile and run again (base/advice.py).
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable
 from hashlib import sha256
 
 from ..base.errors import RolloutError
 
-Read = Callable[[str], bytes]
+type Read = Callable[[str], bytes]
 """Reads a file of the compiled output."""
 
 ANY_SERVICE = "tasks/host.sh"

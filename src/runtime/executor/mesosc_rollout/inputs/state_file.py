@@ -8,8 +8,6 @@ After `read`, `find("192.0.2.1", "zookeeper")` returns that record. A line of th
 instead. `[[recompile]]` in a message is a placeholder for the advice to compile and deploy again.
 """
 
-from __future__ import annotations
-
 import json
 import os
 from codecs import BOM_UTF16_BE, BOM_UTF16_LE

@@ -3,8 +3,6 @@
 `withHiddenPasswords` in src/operations/state/lines.ts does the same for the records that the compiler writes.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import cast
 

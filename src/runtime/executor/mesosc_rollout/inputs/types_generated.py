@@ -6,23 +6,18 @@ RequirementJson: src/operations/preflight/requirement-json.ts
 StartMessage, ReplyMessage, RunRequest, UploadRequest, ReviewEvent, ActionEvent, EndEvent: src/operations/deploy/protocol.ts
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Literal, TypedDict
-
-if TYPE_CHECKING:
-    from typing_extensions import NotRequired
+from dataclasses import dataclass
+from typing import Literal, NotRequired, TypedDict
 
 # fmt: off
-PlannedStepAction = Literal[
+type PlannedStepAction = Literal[
     "backup", "close", "copy", "extend", "install", "open", "pause", "replace", "restart", "start", "stop", "yield",
 ]
-PlannedStepWait = Literal["each", "later", "together"]
-StartMessageOperation = Literal["maintenance", "restore", "rollout"]
-ActionEventPhase = Literal["rollback", "step", "verify"]
-EndEventOutcome = Literal["failed", "finished", "interrupted", "outdated", "paused", "refused"]
+type PlannedStepWait = Literal["each", "later", "together"]
+type StartMessageOperation = Literal["maintenance", "restore", "rollout"]
+type ActionEventPhase = Literal["rollback", "step", "verify"]
+type EndEventOutcome = Literal["failed", "finished", "interrupted", "outdated", "paused", "refused"]
 
 OPTIONAL_IN_PLAN = {
     "replaced", "fallbackText", "keepsLeader", "quorum", "presumesClients", "weights", "retained", "addedLine",
@@ -52,9 +47,9 @@ class PlannedStep:
     may_install: bool = False
     moves_data: bool = False
     abandons: str = ""
-    quorums: Mapping[str, int] = field(default_factory=dict)
+    quorums: Mapping[str, int] = frozendict()
     drains: bool = False
-    identity_files: Mapping[str, str] = field(default_factory=dict)
+    identity_files: Mapping[str, str] = frozendict()
     clients: str = ""
     presumes_clients: str = ""
     service: str = ""
@@ -99,8 +94,8 @@ class PlannedGroup:
     sync_seconds: int = 0
     files: tuple[str, ...] = ()
     watched: tuple[str, ...] = ()
-    watched_on: Mapping[str, Sequence[str]] = field(default_factory=dict)
-    in_advance: Mapping[str, Sequence[PlannedStep]] = field(default_factory=dict)
+    watched_on: Mapping[str, Sequence[str]] = frozendict()
+    in_advance: Mapping[str, Sequence[PlannedStep]] = frozendict()
     retained: str = ""
     added_line: str = ""
     fallback: tuple[PlannedStep, ...] = ()
@@ -120,10 +115,10 @@ class PlanFile:
     mesosc: str = ""
     cluster: str = ""
     inventory: str = ""
-    nodes: Mapping[str, str] = field(default_factory=dict)
+    nodes: Mapping[str, str] = frozendict()
     tags: tuple[str, ...] = ()
     install: bool = False
-    left: Mapping[str, str] = field(default_factory=dict)
+    left: Mapping[str, str] = frozendict()
     is_known: bool = False
     steps: tuple[PlannedStep, ...] = ()
     outline: tuple[OutlineStep, ...] = ()
@@ -133,7 +128,7 @@ class PlanFile:
     problems: tuple[str, ...] = ()
     client_changes: tuple[PlannedClientChange, ...] = ()
     changed_settings: tuple[str, ...] = ()
-    imported: Mapping[str, str] = field(default_factory=dict)
+    imported: Mapping[str, str] = frozendict()
     groups: tuple[PlannedGroup, ...] = ()
 
 

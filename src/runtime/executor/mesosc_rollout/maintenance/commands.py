@@ -9,12 +9,10 @@ raises RolloutError, or issues a permit that the host accepts for a short time. 
 placeholders for a command or a flag (base/advice.py).
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 
 from .. import gate
 from ..base.advice import flag
@@ -47,9 +45,9 @@ class Visit:
     notes: Notes
 
 
-ServiceCommand = Callable[[Visit], Result]
+type ServiceCommand = Callable[[Visit], Result]
 """A command for one service."""
-HostCommand = Callable[[Visit], str]
+type HostCommand = Callable[[Visit], str]
 """A command for a whole host. It returns the message for the operator."""
 
 
@@ -137,7 +135,7 @@ def stop_service(visit: Visit) -> Result:
     """Stops a service until `mesosc start`. The host stores `TIME USER REASON`, from `own`, this run's entry in the history."""
     host, (batch,) = visit.host, visit.batches
     own, service = batch.progress.work.checkout.own, batch.step.service
-    lines = [f"{datetime.fromtimestamp(own.time, timezone.utc):%Y-%m-%dT%H:%M:%SZ} {own.by} {visit.job.reason}".strip()]
+    lines = [f"{datetime.fromtimestamp(own.time, UTC):%Y-%m-%dT%H:%M:%SZ} {own.by} {visit.job.reason}".strip()]
     # A stop erases the evidence of a divergence, so the marker keeps the server's part in it.
     if part := visit.job.parts.get((host.name, service)):
         lines.append(f"diverged {part}")
@@ -178,7 +176,7 @@ def _permit(host: Host, batches: Sequence[Batch]) -> gate.Permit:
         preflight.require_ready(batch.cluster, batch.progress.work, batch.step, host.name)
     # Voters that change at the same time were all probed before the first of them stopped.
     probe_results = [None if batch.is_probed_together else batch.probe(host) for batch in batches]
-    permits = [batch.permit(host, own) for batch, own in zip(batches, probe_results)]
+    permits = [batch.permit(host, own) for batch, own in zip(batches, probe_results, strict=False)]
     return permits[0]
 
 

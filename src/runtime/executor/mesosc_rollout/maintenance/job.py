@@ -1,7 +1,5 @@
 """One command `mesosc restart`, `stop` or `start`, and what the hosts have recorded about its earlier runs."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass

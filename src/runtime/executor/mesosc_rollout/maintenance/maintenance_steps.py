@@ -10,11 +10,9 @@ review, which is the list that the operator approves:
 `[[again]]` and the like are placeholders for commands (base/advice.py).
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 
 from ..base.advice import start_command, suggested_flag
 from ..base.errors import RolloutError
@@ -462,7 +460,7 @@ class _MaintenancePlanner:
 
 
 def _format_time(seconds: int) -> str:
-    return f"{datetime.fromtimestamp(seconds, timezone.utc):%Y-%m-%d %H:%M} UTC"
+    return f"{datetime.fromtimestamp(seconds, UTC):%Y-%m-%d %H:%M} UTC"
 
 
 def _hosts_of(steps: Sequence[Step]) -> tuple[str, ...]:

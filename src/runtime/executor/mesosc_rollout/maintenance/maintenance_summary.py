@@ -4,8 +4,6 @@ It has deployed nothing, so neither the hosts' records nor the state file change
 "run the same command again" (base/advice.py).
 """
 
-from __future__ import annotations
-
 from ..base.advice import start_command
 from ..base.wording import listed
 from ..cluster.cluster import Cluster

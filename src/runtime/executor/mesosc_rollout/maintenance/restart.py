@@ -9,8 +9,6 @@ returns:
     `closed`, from the same command with ID 1000    Restart(key, id=2000, is_resumed=False)
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Sequence
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """What the review of `mesosc stop` and `restart` says about transaction logs that are stalled, or that can't be checked."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from ..base.wording import listed

@@ -9,8 +9,6 @@ their own. A restart of z1, z2 and z3, with the leader z2, has a single entry:
     second turn              index 0: z1    index 1: z3    index 2: z2
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import repeat

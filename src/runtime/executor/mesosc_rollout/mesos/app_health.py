@@ -7,8 +7,6 @@ Without an answer, `NoApps` has a reason that completes this warning: "It is unk
 the drain, because …". In it, `[[variable unchecked]]` is a placeholder for the operator's flag that skips a service's checks.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 

@@ -3,8 +3,6 @@
 The masters' hosts store it before the drain, so the next run verifies those tasks if this one fails or is killed.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress

@@ -8,10 +8,8 @@ agents on a2. …", and `Goal.shortfall` returns "agents".
 are placeholders for a command or a flag (base/advice.py).
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, replace
 from typing import Literal
 
 from ..base.errors import RolloutError
@@ -31,7 +29,7 @@ FAILOVER_SECONDS = 15
 STRAGGLER_SECONDS = 30
 """How long to wait for an agent of unknown health after the first agent has registered, in addition to the agents' backoff."""
 
-Shortfall = Literal["doubtful", "agents", "other"]
+type Shortfall = Literal["doubtful", "agents", "other"]
 """Why a goal wasn't reached: only services of unknown health are missing, only agents with known IDs are, or anything else.
 
 "other" includes agents that can only be counted, because the masters hide their list. It also covers a master state that lacks nothing,
@@ -48,7 +46,7 @@ class Goal:
     stable_seconds: int = 0
     """How long the same master and the same schedulers have to lead."""
     requires_leader: bool = False
-    agents: Mapping[str, str] = field(default_factory=dict)
+    agents: Mapping[str, str] = frozendict()
     """The hosts of the required agents, by ID."""
     agent_count: int | None = None
     """The number of active agents that is required instead, if the masters hide the list of agents."""

@@ -8,8 +8,6 @@ and "ChronosTask:report". For those three tasks:
     stopped_apps   ["marathon db"]
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
 

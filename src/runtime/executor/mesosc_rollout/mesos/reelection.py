@@ -4,8 +4,6 @@ Its leader stops its scheduler when the connection drops, and can fail to start 
 jobs, although it answers its health check, and the masters list it as active.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from ..base.clock import polls

@@ -8,8 +8,6 @@ A step restarts agents in batches. Before each batch, the run notes the leader's
 `[[again]]` and `placeholder` stand for commands in messages (base/advice.py).
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from ..base.advice import placeholder, suggested_flag

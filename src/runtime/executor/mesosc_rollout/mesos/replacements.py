@@ -1,7 +1,5 @@
 """Decides when the replacements of drained tasks are healthy, from the view of the masters or of the tasks' framework."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import NamedTuple

@@ -8,8 +8,6 @@ disconnected). Otherwise, it only warns. `suggested_flag` and `[[again]]` stand 
 (base/advice.py).
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 

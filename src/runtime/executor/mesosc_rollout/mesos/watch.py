@@ -8,8 +8,6 @@ A checkpoint is the health check between two steps, and goal.py defines what the
 after others have finished.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from typing import NamedTuple

@@ -8,8 +8,6 @@ The progress of a rolling restart begins like this:
     done     step 1  z1  z1 is a follower
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 
 from ..base import advice

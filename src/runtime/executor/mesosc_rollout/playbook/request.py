@@ -1,7 +1,5 @@
 """Checks the flags of `ansible-playbook`, and runs the executor with them."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import dataclass
 from difflib import get_close_matches

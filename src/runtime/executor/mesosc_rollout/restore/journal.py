@@ -1,7 +1,5 @@
 """What the hosts have done and reported in this run of a restore."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 

@@ -1,7 +1,5 @@
 """A restore: `mesosc restore`, or restore.yml."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from functools import partial

@@ -8,8 +8,6 @@ or `gone` (it never starts with its data again). `gone=unknown` (UNKNOWN) declar
 `suggested_flag` is a placeholder for such a flag in a message.
 """
 
-from __future__ import annotations
-
 from ..base.advice import suggested_flag
 from ..base.errors import RolloutError
 from ..base.options import UNKNOWN

@@ -1,7 +1,5 @@
 """What one run of a restore has to do. restore_steps.py determines it, and explains the phases."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 

@@ -5,8 +5,6 @@ rollout gets it from a safety check that protects the quorum, but a restore is m
 `permit_for` instead.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from contextlib import suppress
 

@@ -1,7 +1,5 @@
 """Reads restore.json, which src/operations/backup/restore/project.ts writes, and the archive that it names."""
 
-from __future__ import annotations
-
 import json
 import tarfile
 from dataclasses import dataclass

@@ -10,8 +10,6 @@ earlier one has.
 resumes the restore, whereas `restore.again_flag` begins it anew.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 
 from ..base.advice import flag

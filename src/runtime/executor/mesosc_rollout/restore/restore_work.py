@@ -1,7 +1,5 @@
 """Describes a restore as `Work`, so that it shares preflight, the firewall and the state file with a rollout."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from ..base.wording import listed

@@ -1,14 +1,12 @@
 """Why the servers of a restore didn't start: the facts `cause` and `logged` from host/rollout/restore.sh."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from typing import Literal, NamedTuple
 
 from ..facts.probe_result import words_after
 
 HEAP, DATA = "heap", "data"
-DataKind = Literal["restored", "previous"]
+type DataKind = Literal["restored", "previous"]
 
 
 class StartFailure(NamedTuple):

@@ -1,7 +1,5 @@
 """Reports the servers' verdicts on whether ZooKeeper can load the backup of a restore (host/rollout/restore-stage.sh)."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime
@@ -81,7 +79,7 @@ def _archives_in(host: str, catalog: Sequence[str], rejected: set[str]) -> Itera
             is_rejected = f"{archive['node']} {archive['time']}" in rejected
             loadable = "no" if is_rejected else archive.get("loadable", "unknown")
             yield Candidate(location, archive["time"], archive["node"], loadable)
-        except (KeyError, ValueError):
+        except KeyError, ValueError:
             continue
 
 

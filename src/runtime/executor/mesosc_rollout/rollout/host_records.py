@@ -4,8 +4,6 @@ Each node stores the addresses of the cluster's hosts under the owner, which is 
 former hosts, which the cluster file no longer has, for as long as a later run may have to clean them up.
 """
 
-from __future__ import annotations
-
 from ..cluster.cluster import Cluster
 from ..hosts.host import Host
 from ..steps import backup_actions

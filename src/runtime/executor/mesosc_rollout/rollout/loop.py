@@ -1,7 +1,5 @@
 """A rollout: `mesosc apply`, or rollout.yml."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 

@@ -1,7 +1,5 @@
 """The lines that the accounts of several operations have in common."""
 
-from __future__ import annotations
-
 from ..base.wording import by_key, listed
 from ..cluster.cluster import Cluster
 from ..hosts.failures import ROLLBACK

@@ -3,8 +3,6 @@
 In messages, `[[again]]` and `[[rollout]]` are placeholders for commands, such as "run `mesosc apply` again".
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 

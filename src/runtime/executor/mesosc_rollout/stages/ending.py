@@ -1,7 +1,5 @@
 """Determines how a run has ended, once its locks are released."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from ..base import advice

@@ -13,8 +13,6 @@ help. If z2 and z3 are stopped, `describe` returns these lines, followed by `MAN
 "voters" is the list in the member's own configuration. "data" is the ID that members with the same history share.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 
@@ -154,5 +152,5 @@ def _state(probe: ProbeResult) -> str:
 
 
 def _aligned(rows: Sequence[Row]) -> list[str]:
-    widths = [max(map(len, column)) for column in zip(*rows)]
-    return ["  " + "  ".join(map(str.ljust, row, widths)).rstrip() for row in rows]
+    widths = [max(map(len, column)) for column in zip(*rows, strict=False)]
+    return ["  " + "  ".join(map(str.ljust, row, widths, strict=False)).rstrip() for row in rows]

@@ -1,7 +1,5 @@
 """What a rollout, a restore and a maintenance each do in their own way. Each has a folder whose loop.py implements this."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from typing import NamedTuple, Protocol
 
@@ -44,5 +42,5 @@ class Operation(Protocol):
     def describe(self, cluster: Cluster, progress: Progress, notes: Notes, release: Release) -> Account: ...
 
 
-Adapt = Callable[[Cluster, Request, Survey], Operation]
+type Adapt = Callable[[Cluster, Request, Survey], Operation]
 """Adapts the plan to the hosts as they are. It contacts no host, and raises RolloutError to refuse the run."""

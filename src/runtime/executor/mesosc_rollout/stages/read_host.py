@@ -1,7 +1,5 @@
 """Takes the lock on one host, and reads its facts, which host/rollout/gather.sh reports."""
 
-from __future__ import annotations
-
 import shlex
 from dataclasses import replace
 from typing import NamedTuple

@@ -1,10 +1,8 @@
 """Releases the lock, whether or not the run has failed."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from functools import cache
 
 from ..base.errors import UnreachableError
@@ -24,7 +22,7 @@ class Release:
     time: float
     replies: Mapping[str, bool] | None = None
     """Whether the release has succeeded, for each host that has replied. None in a review, which takes no lock."""
-    health: Mapping[str, Mapping[str, ProbeResult]] = field(default_factory=dict)
+    health: Mapping[str, Mapping[str, ProbeResult]] = frozendict()
     """The probes that have followed the release, by host and service. A successful rollout needs none."""
 
     def has_missed(self, host: str) -> bool:

@@ -5,11 +5,9 @@ Restarted zookeeper on z1, z3 and z2.
 zookeeper: 3 of 3 healthy; z3 is the leader
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
-from typing import Literal, NamedTuple, Union
+from typing import Literal, NamedTuple
 
 from ..base.advice import Suggestion
 from ..inputs import types_generated
@@ -64,8 +62,8 @@ class Failed:
     logged: LoggedErrors | None = None
 
 
-Ending = Union[Finished, Refused, Failed]
-Suggest = Callable[[str], Sequence[Suggestion]]
+type Ending = Finished | Refused | Failed
+type Suggest = Callable[[str], Sequence[Suggestion]]
 """Finds the suggested flags in a text."""
 
 

@@ -7,8 +7,6 @@ A record is a service's configuration on one host. A retained server is one that
 needed. `[[recompile]]` is a placeholder for the advice to compile and run again.
 """
 
-from __future__ import annotations
-
 import base64
 
 from .. import gate

@@ -6,12 +6,10 @@ and the summary can name it. Closing a backup only removes it from that list. Fo
     Backup of zookeeper from … UTC, before the upgrade: z1:/backup/….tar (also on z2 and z3)
 """
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Sequence
 from dataclasses import replace
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 
 from ..base.advice import suggested_flag
 from ..base.errors import RolloutError
@@ -119,7 +117,7 @@ def describe(cluster: Cluster, progress: Progress, notes: Notes, *, is_refused: 
     by_id = by_key(((each.id, each.service), each) for each in _open(cluster, notes))
     lines = []
     for first, *others in by_id.values():
-        time = datetime.fromtimestamp(first.time, timezone.utc).strftime("%Y-%m-%d %H:%M:%S UTC")
+        time = datetime.fromtimestamp(first.time, UTC).strftime("%Y-%m-%d %H:%M:%S UTC")
         also = f" (also on {listed(each.host for each in others)})" if others else ""
         risk = RISKS.get(first.reason, "change")
         when = "after its stop" if first.change in (WAS_HEALTHY, WAS_NOT_HEALTHY) else f"from {time}, before the {risk}"

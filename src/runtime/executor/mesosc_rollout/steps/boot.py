@@ -1,7 +1,5 @@
 """Enables the deployed services that wouldn't start at boot. A step that starts a service enables it too."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from ..base.wording import by_key, listed

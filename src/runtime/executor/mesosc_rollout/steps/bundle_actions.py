@@ -9,8 +9,6 @@ steps, all of which concern firewalls. If z4 replaces z3, the changes on z1 are:
 `[[Again]]` is a placeholder for the advice to repeat the command.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 

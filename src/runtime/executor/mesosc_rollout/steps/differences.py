@@ -1,7 +1,5 @@
 """Compares the new files with those on the hosts, for the playbook's --check and --diff."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from ..base.passwords import mask_passwords

@@ -4,8 +4,6 @@ After z1, z2 and z3 have restarted, `evaluate` fails if one of them is unhealthy
 `[[again]]` and the like are placeholders for commands.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import replace
 

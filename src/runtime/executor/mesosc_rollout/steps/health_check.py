@@ -5,8 +5,6 @@ checkpoint.py decides what to check, this file runs those checks on the hosts, a
 A `Checkpoint` caches what it has read, and its timeouts count from its creation. Each stage of the check therefore creates its own.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 

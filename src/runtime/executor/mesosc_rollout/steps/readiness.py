@@ -4,8 +4,6 @@ A bundle is a set of node-level files, such as a firewall, and its name has the 
 and ID. Under that owner, each host lists the cluster's deployed addresses, and the pending ones of a rollout that has begun.
 """
 
-from __future__ import annotations
-
 from ..base.advice import suggested_flag
 from ..base.errors import RolloutError
 from ..base.wording import listed

@@ -9,8 +9,6 @@ Suppose that the app `web` has two tasks, one of them on a1, and a step drains a
     after the step   `after_drains` waits for those tasks
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 

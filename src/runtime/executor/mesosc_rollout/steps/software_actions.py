@@ -4,8 +4,6 @@
 new ZooKeeper package, when the host takes its step, with a permit from the safety check.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from ..base.errors import RolloutError
@@ -26,7 +24,7 @@ from ..work.progress import Progress
 from ..work.work import Work
 from . import tarballs
 
-Tarballs = Sequence[tuple[Tarball, tarballs.Verified]]
+type Tarballs = Sequence[tuple[Tarball, tarballs.Verified]]
 PREPARATION = Label("preparation")
 
 

@@ -1,7 +1,5 @@
 """Provides a verified tarball on the controller: a local file, or a download that is cached for later runs."""
 
-from __future__ import annotations
-
 import hashlib
 import os
 import re

@@ -3,8 +3,6 @@
 For z3's turn in a rolling restart of z1, z2 and z3, `prepare` probes z1 and z2. z3 then probes itself, gets a permit, and restarts.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """Searches the hosts for the backups of a group that has no data. After a reinstall, only they may show that it isn't new."""
 
-from __future__ import annotations
-
 import glob
 import re
 from dataclasses import replace

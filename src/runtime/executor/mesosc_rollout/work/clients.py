@@ -17,8 +17,6 @@ A step without `hosts` is already complete. `step.clients` is set if the run pau
 if the clients must have changed before it. Both say what clients can do then: "clients can connect with and without TLS".
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from hashlib import sha256
 

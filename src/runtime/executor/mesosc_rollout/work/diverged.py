@@ -8,8 +8,6 @@ A stop erases the evidence: a server only reports its digest counter while it se
 server's part in the disagreement in its marker, which lasts until the server is resynced, restored or started.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 
 from ..base.errors import RolloutError

@@ -13,8 +13,6 @@ Some rollouts pause until the operator has reconfigured the clients, as when TLS
 that pause. `confirmed` has a digest of each change to a client that the operator has confirmed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from ..base.advice import suggested_flag

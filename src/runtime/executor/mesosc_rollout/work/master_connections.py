@@ -4,8 +4,6 @@ The tests follow the health checks, and only involve healthy masters. A master t
 mistaken for an unreachable one. They run once before the first step, and again before each turn of a step of the masters.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from ..base.errors import UnreachableError

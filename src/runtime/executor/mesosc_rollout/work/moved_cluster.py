@@ -9,8 +9,6 @@ the former hosts. These report ZooKeeper as removed, and still list the addresse
 An `owner` is a cluster's name with its ID, which distinguishes it from `namesakes`: other clusters with the same name.
 """
 
-from __future__ import annotations
-
 from ..base.advice import flag
 from ..base.errors import RolloutError
 from ..base.wording import listed

@@ -1,7 +1,5 @@
 """What the summary has to mention beyond the steps themselves. Actions add to it as they go, so that a failure loses no note."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field

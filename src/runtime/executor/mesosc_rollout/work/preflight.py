@@ -10,8 +10,6 @@ rollout restarts ZooKeeper on z1, z2 and z3, and z3 has the error `disk-full`:
 A full restart stops all members of a group at once. The install command is the operator's own command to install a service.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 from functools import cached_property
@@ -30,13 +28,13 @@ from ..inputs.quorum import Quorum
 from . import software
 from .work import Work
 
-Verdict = Literal["blocks", "deferred", "installed", "warns"]
+type Verdict = Literal["blocks", "deferred", "installed", "warns"]
 """What a finding means for the run.
 
 A `deferred` finding is checked again after the host's install command. An `installed` finding is checked again after
 the run has installed the software for it.
 """
-Found = Sequence[tuple[str, Finding]]
+type Found = Sequence[tuple[str, Finding]]
 
 
 class Preflight:

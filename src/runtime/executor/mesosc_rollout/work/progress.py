@@ -3,8 +3,6 @@
 If step 0 restarts z1, z2 and z3, and z1 has finished, `done(0)` has an entry for z1, and `remaining(0)` is `["z2", "z3"]`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 

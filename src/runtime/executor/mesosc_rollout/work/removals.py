@@ -11,8 +11,6 @@ The data stays on the disks, and `describe` lists its directories for the summar
 still have, although neither the cluster file nor a planned step mentions them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from ..base.errors import RolloutError

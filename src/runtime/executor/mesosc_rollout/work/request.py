@@ -1,9 +1,7 @@
 """What the operator has asked for."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 
 from ..base.errors import RolloutError
 from ..facts.findings import Results
@@ -27,7 +25,7 @@ class Request:
     """Whether the run only lists its steps. It then takes no lock, and changes no host."""
     approval: str | None = None
     """The digest of an earlier review. The run changes nothing if its own steps differ."""
-    reviewed_preflight: Mapping[str, Results] = field(default_factory=dict)
+    reviewed_preflight: Mapping[str, Results] = frozendict()
     """The preflight results of a review that directly precedes this run, by host."""
     shows_diff: bool = False
     is_restore: bool = False

@@ -8,8 +8,6 @@ downtime, to data loss, or to reverting a colleague's change. For a changed ZooK
 A bundle is a set of node-level files, such as a firewall. Early bundle changes open ports before the services' steps.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator, Sequence
 from dataclasses import replace

@@ -7,8 +7,6 @@ A turn is one batch taking a step, and is named after the batch's first host. A 
 the other members. The adapters replace placeholders such as `[[again]]` with their own commands.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from ..base.errors import RolloutError

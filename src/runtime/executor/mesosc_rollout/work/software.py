@@ -8,18 +8,13 @@ Suppose that z1 already runs a service, and preflight's findings say that it lac
 In a step, the host first needs a permit from the gate, which checks that the cluster can do without the host.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
-from typing import TypeVar
 
 from ..cluster.cluster import Cluster
 from ..facts.findings import Finding
 from ..inputs.plan import Plan, Step
 from ..inputs.types_generated import Software, StartMessageOperation
 from .work import Work
-
-Item = TypeVar("Item")
 
 
 def is_enabled(plan: Plan, operation: StartMessageOperation) -> bool:
@@ -81,7 +76,7 @@ def describe(findings: Sequence[Finding]) -> str:
     return ", ".join(distinct(names))
 
 
-def distinct(items: Iterable[Item]) -> list[Item]:
+def distinct[Item](items: Iterable[Item]) -> list[Item]:
     """Removes duplicates and keeps the order. Unlike a set, this works for items that can't be hashed."""
     result: list[Item] = []
     for item in items:

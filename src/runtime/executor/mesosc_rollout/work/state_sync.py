@@ -12,9 +12,7 @@ into the record of z1, and leaves 100 in those of z2 and z3. A record can have t
 An imported service predates mesosc. Its record names the `predecessor`, which is the service that ran it.
 """
 
-from __future__ import annotations
-
-from datetime import datetime, timezone
+from datetime import UTC, datetime
 
 from ..base.wording import by_key
 from ..cluster.cluster import Cluster
@@ -274,4 +272,4 @@ def _mark_files_missing(state: State, address: str, service: str) -> None:
 
 
 def _today() -> str:
-    return datetime.now(timezone.utc).date().isoformat()
+    return datetime.now(UTC).date().isoformat()

@@ -5,8 +5,6 @@ If ZooKeeper was stopped on z3, `skip` reduces a restart of z1, z2 and z3 to z1 
     zookeeper on z3 was stopped by USER on TIME. Skipped until you run `mesosc start zookeeper z3`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """What a run has found before it determines its steps, beyond the facts of each host, which are in the `Cluster`."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import NamedTuple
@@ -42,7 +40,7 @@ class Survey:
     """When the steps are determined."""
     locked: frozenset[str] = frozenset()
     """The hosts that have answered the request for the lock, even if they became unreachable right afterward."""
-    successors: Mapping[str, Facts] = field(default_factory=dict)
+    successors: Mapping[str, Facts] = frozendict()
     """The facts of the hosts to which the cluster may have moved (moved_cluster.py)."""
     hosts_in_use: frozenset[str] | None = None
     """The unreachable hosts whose agent or framework is still registered; None if that is unknown (mesos/skipped.py)."""

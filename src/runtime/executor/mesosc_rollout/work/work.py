@@ -3,8 +3,6 @@
 A bundle is a set of node-level files, such as a firewall.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 

@@ -1,7 +1,5 @@
 """Runs the executor over the connections that the action has collected."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Mapping
 from dataclasses import dataclass

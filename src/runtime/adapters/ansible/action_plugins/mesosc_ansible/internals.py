@@ -1,7 +1,5 @@
 """The only module that uses private parts of Ansible. test/integration/runtime/ansible.test.ts runs it with the latest version."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from functools import reduce

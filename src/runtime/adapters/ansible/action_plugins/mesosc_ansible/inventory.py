@@ -1,7 +1,5 @@
 """The hosts of a run in Ansible's inventory, and their variables."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Container, Iterable, Mapping, Sequence
 from typing import TypedDict, cast
 
@@ -12,7 +10,7 @@ from mesosc_rollout.inputs.compiled_output import CompiledOutput
 from mesosc_rollout.inputs.plan import Group, Plan
 from mesosc_rollout.inputs.state_file import State
 
-Groups = Mapping[str, Sequence[str]]
+type Groups = Mapping[str, Sequence[str]]
 
 
 class FormerHost(TypedDict):

@@ -1,7 +1,5 @@
 """Shows progress while the task runs, and turns signals into an orderly stop."""
 
-from __future__ import annotations
-
 import os
 import signal
 import time
