@@ -1,13 +1,14 @@
 """Reports the progress of a run: each action when it starts on a host, and when it has ended there."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass
 from typing import Literal, NamedTuple, cast
 
 from ..base.wording import with_names, with_strings
 from ..inputs.types_generated import ActionEvent, ActionEventPhase
 from .adapter import Adapter, Event
-from .failures import Attempt, Failures
+from .failures import Attempt, Failures, Halted
 
 VERBATIM = ("host", "hosts", "unreachable", "value", "change", "lines", "before", "after")
 """The keys of events whose addresses aren't replaced with host names."""
@@ -70,6 +71,16 @@ class Action:
         else:
             # An action without a cause of its own was halted by an earlier failure.
             self.emit("failed", host, [attempt.cause or next(iter(self.events.failures.lines()), "skipped")])
+
+    @contextmanager
+    def failing_if_halted(self, *hosts: str) -> Iterator[None]:
+        """Ends the action on these hosts if the block halts the run, so that none is left as started."""
+        try:
+            yield
+        except Halted:
+            for host in hosts:
+                self.end(host, Attempt())
+            raise
 
     def emit(self, state: Literal["started", "done", "failed"], host: str, lines: Sequence[str]) -> None:
         event = ActionEvent(

@@ -1,4 +1,4 @@
-"""The failures of a run. The first one halts all further steps, but neither the rollback nor the release of the lock."""
+"""The failures of a run. The first one ends its steps with `Halted`, but skips neither the rollback nor the release of the lock."""
 
 import traceback
 from collections.abc import Callable
@@ -9,6 +9,10 @@ from ..base.errors import RolloutError, UnreachableError
 ROLLBACK = -1
 """The index of the step that rolls back a failed one."""
 INTERNAL_ERROR = "The executor has crashed. This is a bug in mesosc:"
+
+
+class Halted(Exception):  # noqa: N818
+    """Ends the steps of a run. It has no message, because `Failures` already has the cause."""
 
 
 @dataclass(frozen=True)
@@ -44,6 +48,8 @@ class Failures:
         """Turns any exception into a failure, because even a bug must not skip the release of the lock."""
         try:
             return Attempt(action())
+        except Halted:
+            return Attempt()
         except RolloutError as error:
             failure = error
         except UnreachableError as error:

@@ -2,17 +2,19 @@
 
     hosts.on_each(["z1", "z2", "z3"], Label("survey"), lambda host: host.preflight())
 
-No exception escapes: it becomes a failure of the run. Actions that are under way on other hosts then finish, and all later ones
-are skipped, unless they run `despite_failure`.
+An action's exception becomes a failure of the run. Actions that are under way on other hosts then finish, those that haven't begun
+are skipped, and the call raises `Halted`. With `despite_failure`, every action runs, and the call returns.
 """
 
 from collections.abc import Callable, Sequence
+from functools import partial
+from typing import cast
 
 from ..base.clock import Clock
 from .adapter import Adapter
 from .connection import Label
 from .events import Action, Events
-from .failures import Attempt, Failures
+from .failures import Attempt, Failures, Halted
 from .host import Host
 
 
@@ -43,15 +45,18 @@ class Hosts:
             is_rollout=self._is_rollout,
         )
 
-    def unless_halted[Value](self, label: Label, action: Callable[[], Value]) -> Attempt[Value]:
+    def in_sequence[Value](self, label: Label, action: Callable[[], Value]) -> Value:
         """For an action that contacts several hosts, one after another."""
-        if self.failures.halts(label.step_index):
-            return Attempt()
-        return self.failures.attempt(action, step=label.step_index)
+        self._halt_after_failure(label)
+        attempt = self.failures.attempt(action, step=label.step_index)
+        self._halt_after_failure(label)
+        return cast(Value, attempt.value)
 
     def on[Value](
         self, name: str, label: Label, action: Callable[[Host], Value | None], *, despite_failure: bool = False
     ) -> Attempt[Value]:
+        """One host's part of `in_parallel`. It never raises `Halted`, so that the caller can still report the host's result."""
+
         def act() -> Value | None:
             # Ansible's adapter has to see every host that the run needs, even if the action is skipped.
             host = self.at(name, label)
@@ -63,7 +68,8 @@ class Hosts:
     def on_each(
         self, names: Sequence[str], label: Label, action: Callable[[Host], object], *, despite_failure: bool = False
     ) -> None:
-        self.in_parallel(names, lambda name: self.on(name, label, action, despite_failure=despite_failure))
+        on = partial(self.on, label=label, action=action, despite_failure=despite_failure)
+        self.in_parallel(names, label, on, despite_failure=despite_failure)
 
     def report_each(
         self,
@@ -75,11 +81,18 @@ class Hosts:
         despite_failure: bool = False,
     ) -> None:
         """Like `on_each`, but ends `begun` on each host, with the lines that the action returns."""
-        self.in_parallel(
-            names, lambda name: begun.end(name, self.on(name, label, action, despite_failure=despite_failure))
-        )
+        on = partial(self.on, label=label, action=action, despite_failure=despite_failure)
+        self.in_parallel(names, label, lambda name: begun.end(name, on(name)), despite_failure=despite_failure)
 
-    def in_parallel(self, names: Sequence[str], function: Callable[[str], object]) -> None:
+    def in_parallel(
+        self, names: Sequence[str], label: Label, function: Callable[[str], object], *, despite_failure: bool = False
+    ) -> None:
         """Starts the calls in order, and waits for all of them."""
         if names:
             self._adapter.in_parallel(function, names, self._forks)
+        if not despite_failure:
+            self._halt_after_failure(label)
+
+    def _halt_after_failure(self, label: Label) -> None:
+        if self.failures.halts(label.step_index):
+            raise Halted

@@ -54,7 +54,7 @@ class MaintenanceRun:
             sizes = turns.batch_sizes(cluster, progress, index, entry)
             # The steps end with an empty one, whose number is 0.
             while progress.step(index).number == number:
-                if progress.failures or schedule.stops(hosts, progress):
+                if schedule.stops(hosts, progress):
                     return
                 indexes = turns.next_turn(cluster, progress, job.restart, index, sizes)
                 batches = [
@@ -91,6 +91,20 @@ class _Turn:
         self.label = replace(batches[0].label, turn=())
 
     def take(self) -> None:
+        try:
+            self._act()
+        finally:
+            # After a failure, the summary shows the health of the hosts that have finished.
+            _note_probe_results(self.cluster, self.progress, self.batches)
+        for batch in [each for each in self.batches if each.step.ends_healthy]:
+            check_health(self.hosts, self.cluster, self.progress, self.notes, batch.index + 1)
+        if self.job.command == "restart":
+            service = self.batches[0].step.service
+            self.hosts.on_each(
+                self.names, self.label, lambda host: commands.note_done(host, self.job, service, self.notes)
+            )
+
+    def _act(self) -> None:
         if self.entry.action in ("run", "reboot"):
             self._maintain_hosts()
         elif self.entry.action == "start":
@@ -100,14 +114,6 @@ class _Turn:
         else:
             self._on_services(
                 commands.stop_service if self.entry.action == "stop" else commands.restart_service, self._prepare
-            )
-        _note_probe_results(self.cluster, self.progress, self.batches)
-        for batch in [each for each in self.batches if each.step.ends_healthy]:
-            check_health(self.hosts, self.cluster, self.progress, self.notes, batch.index + 1)
-        if self.job.command == "restart":
-            service = self.batches[0].step.service
-            self.hosts.on_each(
-                self.names, self.label, lambda host: commands.note_done(host, self.job, service, self.notes)
             )
 
     def _maintain_hosts(self) -> None:
@@ -142,17 +148,19 @@ class _Turn:
             self.progress.add(batch.index, host.name, result.done)
             return result.lines
 
-        if not self.progress.failures:
-            begun = self._begin(batch.hosts, batch.step.describe(verb, listed(batch.hosts)))
+        begun = self._begin(batch.hosts, batch.step.describe(verb, listed(batch.hosts)))
+        with begun.failing_if_halted(*batch.hosts):
             prepared = prepare(batch)
-            self.hosts.report_each(begun, batch.hosts, batch.label, act)
+        self.hosts.report_each(begun, batch.hosts, batch.label, act)
 
     def _on_hosts(
         self, command: HostCommand, text: str, names: Sequence[str], prepare: Callable[[], Preparation]
     ) -> None:
-        if names and not self.progress.failures:
+        if names:
             begun = self._begin(names, f"{text} {listed(names)}")
-            prepared, label = prepare(), replace(self.label, turn=tuple(names))
+            with begun.failing_if_halted(*names):
+                prepared = prepare()
+            label = replace(self.label, turn=tuple(names))
             self.hosts.report_each(begun, names, label, lambda host: [command(self._visit(host, prepared))])
 
     def _begin(self, names: Sequence[str], text: str) -> Action:
@@ -171,13 +179,10 @@ class _Turn:
         return Preparation(frozenset().union(*drained))
 
     def _prepare(self, batch: Batch) -> Preparation:
-        return (
-            self.hosts.unless_halted(batch.label, lambda: turn.prepare(self.hosts, replace(batch), self.notes)).value
-            or Preparation()
-        )
+        return self.hosts.in_sequence(batch.label, lambda: turn.prepare(self.hosts, replace(batch), self.notes))
 
     def _probe(self, batch: Batch) -> Preparation:
-        self.hosts.unless_halted(batch.label, lambda: turn.probe_for_gate(self.hosts, replace(batch), self.notes))
+        self.hosts.in_sequence(batch.label, lambda: turn.probe_for_gate(self.hosts, replace(batch), self.notes))
         return Preparation()
 
     def _probe_all(self) -> Preparation:

@@ -1,11 +1,13 @@
 """A restore: `mesosc restore`, or restore.yml."""
 
 from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import partial
 
 from ..cluster.cluster import Cluster
 from ..hosts.connection import Label
+from ..hosts.failures import Halted
 from ..hosts.host import Host
 from ..hosts.hosts import Hosts
 from ..inputs.scripts import Read
@@ -40,12 +42,14 @@ class Restoration:
         return restore_summary.describe_review(self.restore)
 
     def perform(self, hosts: Hosts, cluster: Cluster, progress: Progress, notes: Notes) -> None:
-        """After a failure, each of these phases does nothing, except for the undo."""
+        """The steps decide for themselves which failure ends them, because the other servers may have a quorum without one."""
         restore, journal = self.restore, self.journal
-        tarballs = software_actions.fetch_tarballs(hosts, cluster, progress)
-        readiness.prepare_hosts(hosts, cluster, progress.work)
-        software_actions.add_software(hosts, cluster, progress, notes, tarballs)
-        bundle_actions.update_bundles(hosts, cluster, progress, notes, is_early=True)
+        # The undo follows any failure, and decides from the failures and from the hosts' records whether it has work.
+        with suppress(Halted):
+            tarballs = software_actions.fetch_tarballs(hosts, cluster, progress)
+            readiness.prepare_hosts(hosts, cluster, progress.work)
+            software_actions.add_software(hosts, cluster, progress, notes, tarballs)
+            bundle_actions.update_bundles(hosts, cluster, progress, notes, is_early=True)
 
         # The undo is shown under the number of the last step that began. A run that only finishes an earlier undo lists it as a step.
         last = next(iter(progress.work.entries_for("undo")), None)
@@ -61,7 +65,8 @@ class Restoration:
             last = entry
 
         undo.undo(hosts, cluster, progress, journal, notes, restore, progress.work.place_of(last))
-        bundle_actions.update_bundles(hosts, cluster, progress, notes, is_early=False)
+        if not progress.failures:
+            bundle_actions.update_bundles(hosts, cluster, progress, notes, is_early=False)
 
     def _act(self, cluster: Cluster, progress: Progress, notes: Notes, index: int, host: Host) -> Sequence[str] | None:
         return restore_actions.act(host, cluster, progress, self.journal, notes, self.restore, index)

@@ -1,10 +1,11 @@
 """A rollout: `mesosc apply`, or rollout.yml."""
 
 from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 
 from ..cluster.cluster import Cluster
-from ..hosts.failures import ROLLBACK
+from ..hosts.failures import ROLLBACK, Halted
 from ..hosts.host import Host
 from ..hosts.hosts import Hosts
 from ..stages.operation import Account
@@ -39,7 +40,6 @@ class Rollout:
         return rollout_summary.describe_review(cluster, progress.work)
 
     def perform(self, hosts: Hosts, cluster: Cluster, progress: Progress, notes: Notes) -> None:
-        """After a failure, each of these phases does nothing, except for the rollback."""
         tarballs = software_actions.fetch_tarballs(hosts, cluster, progress)
         readiness.prepare_hosts(hosts, cluster, progress.work)
         software_actions.add_software(hosts, cluster, progress, notes, tarballs)
@@ -47,15 +47,20 @@ class Rollout:
         boot.enable_services(hosts, progress.work, notes)
 
         check_health(hosts, cluster, progress, notes, 0)
-        for index in range(len(progress.steps)):
-            _take_step(hosts, cluster, progress, notes, index)
-            # The health check also runs after an interruption, because it determines whether the step must be rolled back.
-            check_health(hosts, cluster, progress, notes, index + 1)
-            if progress.is_interrupted:
-                break
+        try:
+            for index in range(len(progress.steps)):
+                _take_step(hosts, cluster, progress, notes, index)
+                # The health check also runs after an interruption, because it determines whether the step must be rolled back.
+                check_health(hosts, cluster, progress, notes, index + 1)
+                if progress.is_interrupted:
+                    break
+        except Halted:
+            # If the rollback fails on one host, the hosts before it still get their health check.
+            with suppress(Halted):
+                _take_step(hosts, cluster, progress, notes, ROLLBACK)
+            recovery.check_rollback(hosts, cluster, progress, notes)
+            raise
 
-        _take_step(hosts, cluster, progress, notes, ROLLBACK)
-        recovery.check_rollback(hosts, cluster, progress, notes)
         bundle_actions.update_bundles(hosts, cluster, progress, notes, is_early=False)
 
     def close(self, host: Host, cluster: Cluster, progress: Progress, notes: Notes) -> Sequence[str]:
@@ -68,8 +73,6 @@ class Rollout:
 def _take_step(hosts: Hosts, cluster: Cluster, progress: Progress, notes: Notes, index: int) -> None:
     order = progress.selection.among(schedule.hosts_for(cluster, progress, index))
     for batch_hosts in schedule.batches(cluster, progress, index, order):
-        if progress.failures.halts(index) or (
-            schedule.can_stop_before(progress, index) and schedule.stops(hosts, progress)
-        ):
+        if schedule.can_stop_before(progress, index) and schedule.stops(hosts, progress):
             return
         take_turn(hosts, Batch(cluster, progress, index, order, batch_hosts), notes)

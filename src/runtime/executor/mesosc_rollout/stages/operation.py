@@ -32,7 +32,7 @@ class Operation(Protocol):
         ...
 
     def perform(self, hosts: Hosts, cluster: Cluster, progress: Progress, notes: Notes) -> None:
-        """Takes the steps, until one fails or the operator interrupts the run."""
+        """Takes the steps, until the operator interrupts the run, or a failure raises `Halted`."""
         ...
 
     def close(self, host: Host, cluster: Cluster, progress: Progress, notes: Notes) -> Sequence[str]:

@@ -42,7 +42,7 @@ def enable_services(hosts: Hosts, work: Work, notes: Notes) -> None:
         for each in begun:
             each.end(name, attempt)
 
-    hosts.in_parallel([] if hosts.failures else list(due), report)
+    hosts.in_parallel(list(due), Label("preparation"), report)
 
 
 def describe_done(work: Work, notes: Notes) -> list[str]:

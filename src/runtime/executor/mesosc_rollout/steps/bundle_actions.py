@@ -55,10 +55,10 @@ def update_bundles(hosts: Hosts, cluster: Cluster, progress: Progress, notes: No
             lines = attempt.value or [change.kind.past.lower().removesuffix(" in")]
             action.end(name, Attempt(lines if change.key in progress.updated_bundles else None, attempt.cause))
 
-    names = () if progress.failures else work.selection.among(due)
+    names = work.selection.among(due)
     # An interruption would make a restore fail, so only its own steps consider one.
     if names and (work.is_restore or not schedule.stops(hosts, progress)):
-        hosts.in_parallel(names, report)
+        hosts.in_parallel(names, Label("bundles"), report)
 
 
 def _apply(host: Host, cluster: Cluster, notes: Notes, change: BundleChange) -> Sequence[str]:

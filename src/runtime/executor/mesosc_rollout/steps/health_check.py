@@ -37,10 +37,11 @@ def check_health(hosts: Hosts, cluster: Cluster, progress: Progress, notes: Note
         progress.work.place_of(checkpoint.finished), [""], "wait until the services are healthy", "verify"
     )
     probes = _Probes(cluster, progress, notes, index, names)
-    hosts.on_each(names, checkpoint.label, probes.check)
-    lines = hosts.unless_halted(checkpoint.label, lambda: _conclude(hosts, probes)).value
+    with begun.failing_if_halted(""):
+        hosts.on_each(names, checkpoint.label, probes.check)
+        lines = hosts.in_sequence(checkpoint.label, lambda: _conclude(hosts, probes))
     caveat = checkpoint.describe_caveat(cluster.probe_results)
-    begun.end("", Attempt(None if lines is None else [*filter(None, [caveat]), *lines]))
+    begun.end("", Attempt([*filter(None, [caveat]), *lines]))
 
 
 def _conclude(hosts: Hosts, probes: _Probes) -> list[str]:

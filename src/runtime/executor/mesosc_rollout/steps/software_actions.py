@@ -46,16 +46,17 @@ def fetch_tarballs(hosts: Hosts, cluster: Cluster, progress: Progress) -> Tarbal
             raise RolloutError(f"{error}\nNothing was changed.") from error
 
     begun = hosts.events.begin(work.place_of(entries[0]), [""], "fetch and verify the tarball")
-    attempt = hosts.unless_halted(PREPARATION, fetch)
+    with begun.failing_if_halted(""):
+        fetched = hosts.in_sequence(PREPARATION, fetch)
     message = f"verified the SHA-512 of {listed(software.distinct(each['title'] for each in needed))}"
-    begun.end("", Attempt([message] if attempt.value else None, attempt.cause))
-    return attempt.value or []
+    begun.end("", Attempt([message]))
+    return fetched
 
 
 def add_software(hosts: Hosts, cluster: Cluster, progress: Progress, notes: Notes, fetched: Tarballs) -> None:
     """Contacts only the hosts that install software before the steps, of which there are usually none."""
     entries = {host: entry for entry in progress.work.entries_for(*review.SOFTWARE) for host in entry.hosts}
-    if not entries or progress.failures:
+    if not entries:
         return
     if schedule.stops(hosts, progress):
         raise RolloutError("The run was interrupted before it installed anything.")
@@ -64,7 +65,7 @@ def add_software(hosts: Hosts, cluster: Cluster, progress: Progress, notes: Note
         begun = hosts.events.begin(progress.work.place_of(entries[name]), [name], "install")
         begun.end(name, hosts.on(name, PREPARATION, lambda host: _add(host, cluster, progress, notes, fetched)))
 
-    hosts.in_parallel(list(entries), report)
+    hosts.in_parallel(list(entries), PREPARATION, report)
 
 
 def _add(host: Host, cluster: Cluster, progress: Progress, notes: Notes, fetched: Tarballs) -> Sequence[str]:

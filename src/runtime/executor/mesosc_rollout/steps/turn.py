@@ -25,7 +25,8 @@ def take_turn(hosts: Hosts, batch: Batch, notes: Notes) -> None:
     # The review doesn't list a rollback, so that gets the number of the step that has failed.
     place = progress.work.place_of(progress.failures.unhealthy_step if is_rollback else batch.index)
     begun = hosts.events.begin(place, batch.hosts, _intention(batch), "rollback" if is_rollback else "step")
-    prepared = hosts.unless_halted(batch.label, lambda: prepare(hosts, batch, notes)).value or Preparation()
+    with begun.failing_if_halted(*batch.hosts):
+        prepared = hosts.in_sequence(batch.label, lambda: prepare(hosts, batch, notes))
     # A `Batch` caches the progress that it has read, and other hosts of the batch may have finished since.
     hosts.report_each(begun, batch.hosts, batch.label, lambda host: _act(host, replace(batch), prepared, notes))
 

@@ -30,8 +30,6 @@ MAX_DRAINS = 5
 
 def hosts_for(cluster: Cluster, progress: Progress, index: int) -> list[str]:
     """The hosts that take the step, in order; empty if the step can't run."""
-    if progress.failures.halts(index):
-        return []
     step = progress.step(index)
     if index == ROLLBACK:
         return list(step.hosts)
