@@ -189,7 +189,7 @@ class _Session:
             return ending.refused(cluster, progress, notes, release, self._look_ahead(decision, progress))
         account = reviewed or operation.describe(cluster, progress, notes, release)
         is_preview = request.is_review and bool(progress.work.entries)
-        if not (self.failures or progress.is_interrupted or request.is_restore or is_preview):
+        if operation.compares_data and not (self.failures or progress.is_interrupted or is_preview):
             account = ending.with_compared_data(self.cluster, self.request, progress, self.notes, release, account)
         if not self.failures:
             return ending.finished(cluster, progress, notes, release, account, is_review=request.is_review)

@@ -39,6 +39,7 @@ class MaintenanceRun:
     job: Job
     closed: set[str] = field(default_factory=set)
     """The hosts that have recorded the end of the restart."""
+    compares_data = True
 
     def review(self, hosts: Hosts, cluster: Cluster, progress: Progress, notes: Notes) -> Account:
         return Account([] if progress.work.entries else [f"Nothing to {self.job.command}."])

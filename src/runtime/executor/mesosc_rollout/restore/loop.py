@@ -36,6 +36,8 @@ class Restoration:
     work: Work
     restore: Restore
     journal: Journal = field(default_factory=Journal)
+    compares_data = False
+    """The servers have just loaded the same backup."""
 
     def review(self, hosts: Hosts, cluster: Cluster, progress: Progress, notes: Notes) -> Account:
         readiness.require_compatible(hosts, cluster, progress.work)
@@ -44,12 +46,14 @@ class Restoration:
     def perform(self, hosts: Hosts, cluster: Cluster, progress: Progress, notes: Notes) -> None:
         """The steps decide for themselves which failure ends them, because the other servers may have a quorum without one."""
         restore, journal = self.restore, self.journal
+        # An interruption would make the restore fail, so only its own steps consider one.
+        update_bundles = partial(bundle_actions.update_bundles, hosts, cluster, progress, notes, can_stop=False)
         # The undo follows any failure, and decides from the failures and from the hosts' records whether it has work.
         with suppress(Halted):
             tarballs = software_actions.fetch_tarballs(hosts, cluster, progress)
             readiness.prepare_hosts(hosts, cluster, progress.work)
             software_actions.add_software(hosts, cluster, progress, notes, tarballs)
-            bundle_actions.update_bundles(hosts, cluster, progress, notes, is_early=True)
+            update_bundles(is_early=True)
 
         # The undo is shown under the number of the last step that began. A run that only finishes an earlier undo lists it as a step.
         last = next(iter(progress.work.entries_for("undo")), None)
@@ -66,7 +70,7 @@ class Restoration:
 
         undo.undo(hosts, cluster, progress, journal, notes, restore, progress.work.place_of(last))
         if not progress.failures:
-            bundle_actions.update_bundles(hosts, cluster, progress, notes, is_early=False)
+            update_bundles(is_early=False)
 
     def _act(self, cluster: Cluster, progress: Progress, notes: Notes, index: int, host: Host) -> Sequence[str] | None:
         return restore_actions.act(host, cluster, progress, self.journal, notes, self.restore, index)

@@ -30,6 +30,7 @@ def adapt(cluster: Cluster, request: Request, survey: Survey) -> Rollout:
 @dataclass(frozen=True)
 class Rollout:
     work: Work
+    compares_data = True
 
     def review(self, hosts: Hosts, cluster: Cluster, progress: Progress, notes: Notes) -> Account:
         if not progress.is_interrupted:

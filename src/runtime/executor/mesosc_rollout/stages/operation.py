@@ -27,6 +27,11 @@ class Operation(Protocol):
     @property
     def work(self) -> Work: ...
 
+    @property
+    def compares_data(self) -> bool:
+        """Whether a run that has finished its steps still fails if the servers' data has diverged."""
+        ...
+
     def review(self, hosts: Hosts, cluster: Cluster, progress: Progress, notes: Notes) -> Account:
         """Runs the checks that change no host."""
         ...

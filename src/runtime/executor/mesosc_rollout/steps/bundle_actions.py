@@ -31,7 +31,9 @@ SILENCE_SECONDS = 15
 """How long members take to notice that their packets are dropped. ZooKeeper's usual `syncLimit` is 10 seconds."""
 
 
-def update_bundles(hosts: Hosts, cluster: Cluster, progress: Progress, notes: Notes, *, is_early: bool) -> None:
+def update_bundles(
+    hosts: Hosts, cluster: Cluster, progress: Progress, notes: Notes, *, is_early: bool, can_stop: bool = True
+) -> None:
     """Contacts only the hosts with a bundle to change, of which there are usually none."""
     work = progress.work
     due = by_key(
@@ -56,8 +58,7 @@ def update_bundles(hosts: Hosts, cluster: Cluster, progress: Progress, notes: No
             action.end(name, Attempt(lines if change.key in progress.updated_bundles else None, attempt.cause))
 
     names = work.selection.among(due)
-    # An interruption would make a restore fail, so only its own steps consider one.
-    if names and (work.is_restore or not schedule.stops(hosts, progress)):
+    if names and not (can_stop and schedule.stops(hosts, progress)):
         hosts.in_parallel(names, Label("bundles"), report)
 
 
