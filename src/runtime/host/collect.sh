@@ -8,45 +8,45 @@
 # environment of running daemons. Private keys, keystores and keytabs are omitted.
 #: reads tls_endpoints
 #: sets log_corruption port service
-#: internal output rules
+#: internal work
 set -u
 umask 077
 PATH=$PATH:/usr/sbin:/sbin
 
 # mesosc assembles the script from this file and the parts in src/runtime/host/lib, which define the other functions. In those
 # sources, "#:" lines declare the variables that a file reads from elsewhere, or sets for another part.
+# `main`, at the end, lists the jobs. Each `collect_` function writes its findings to files in the current directory.
 
-if [ -t 1 ]; then
-  echo "collect.sh: redirect standard output to a file, such as nodes/$(hostname).tar" >&2
-  exit 2
-fi
-if ! problem=$(require_tools awk basename cat cut find grep head readlink sed sort stat tail tar timeout tr wc); then
-  echo "collect.sh: $problem" >&2
-  exit 1
-fi
-# The disk may be full or read-only.
-work=$(mktemp -d -p "${TMPDIR:-/dev/shm}" 2>/dev/null || mktemp -d) || exit 1
-trap 'rm -rf "$work"' EXIT
-trap 'exit 1' HUP INT TERM
-mkdir "$work/mesosc" && cd "$work/mesosc" || exit 1
-mkdir processes environments limits installations answers roots containers units daemons
-touch services contained files gaps tasks
+check_prerequisites() (
+  if [ -t 1 ]; then
+    echo "collect.sh: redirect standard output to a file, such as nodes/$(hostname).tar" >&2
+    return 2
+  fi
+  if ! problem=$(require_tools awk basename cat cut find grep head readlink sed sort stat tail tar timeout tr wc); then
+    echo "collect.sh: $problem" >&2
+    return 1
+  fi
+)
 
 # "gaps" lists what the script couldn't see, and why. mesosc treats that as unknown, not as absent.
-if [ "$(id -u)" != 0 ]; then
-  echo "processes it didn't run as root" >>gaps
-elif [ ! -r /proc/1/cmdline ]; then
-  echo "processes /proc is hidden or not mounted" >>gaps
-fi
+note_hidden_processes() (
+  if [ "$(id -u)" != 0 ]; then
+    echo "processes it didn't run as root" >>gaps
+  elif [ ! -r /proc/1/cmdline ]; then
+    echo "processes /proc is hidden or not mounted" >>gaps
+  fi
+)
 
 # Packages and addresses, one per line: a name and its version, or an interface and its address.
-{
-  COLUMNS=300 dpkg -l | awk '$1 ~ /^.i/ { sub(":.*", "", $2); print $2, $3 }'
-  timeout 30 rpm -qa --queryformat '%{NAME} %{VERSION}-%{RELEASE}\n'
-} 2>/dev/null | grep -E 'zookeeper|mesos|marathon|chronos' >packages
-ip -4 -o address show scope global 2>/dev/null |
-  awk '$2 !~ /^(docker|veth|br-|virbr|cni)/ { sub("/.*", "", $4); print $2, $4 }' >addresses
-timeout 10 java -XX:-UsePerfData -version 2>&1 </dev/null | sed -n 's/^[a-z]* version "\([^"]*\)".*/\1/p' >java-version
+collect_host_facts() (
+  {
+    COLUMNS=300 dpkg -l | awk '$1 ~ /^.i/ { sub(":.*", "", $2); print $2, $3 }'
+    timeout 30 rpm -qa --queryformat '%{NAME} %{VERSION}-%{RELEASE}\n'
+  } 2>/dev/null | grep -E 'zookeeper|mesos|marathon|chronos' >packages
+  ip -4 -o address show scope global 2>/dev/null |
+    awk '$2 !~ /^(docker|veth|br-|virbr|cni)/ { sub("/.*", "", $4); print $2, $4 }' >addresses
+  timeout 10 java -XX:-UsePerfData -version 2>&1 </dev/null | sed -n 's/^[a-z]* version "\([^"]*\)".*/\1/p' >java-version
+)
 
 # Prints the paths in the input, one per line, as in --acls=file:///etc/mesos/acls or dynamicConfigFile=/etc/zookeeper/dynamic.
 paths_in() {
@@ -164,54 +164,41 @@ ask_zookeeper() (
   ask "${port:-8080}" 'GET /commands/configuration HTTP/1.0\r\n\r\n' | sed -n '/^{/,$p' >"answers/$id"
 )
 
-# Running daemons, however they were started. Records each one's command line, environment, limits, user, working directory and
-# service, and the files that it references.
-# "programs" lists what was searched for. Only for those does mesosc conclude from a missing process that the daemon is stopped.
-echo 'zookeeper mesos-master mesos-agent marathon chronos mesos-dns mesos-compose m3s' >programs
-for process in /proc/[0-9]*; do
-  id=$(basename "$process")
-  command=$(tr '\0' ' ' 2>/dev/null <"$process/cmdline") || continue
-  case $command in
-    *java\ @* | *java\ *\ @*) command=$(arguments_of "$process" 2>/dev/null | tr '\n' ' ') ;;
+# Prints the command line of process $1, and fails unless that process is one of the daemons.
+daemon_command_of() (
+  line=$(tr '\0' ' ' 2>/dev/null <"$1/cmdline") || return 1
+  case $line in
+    *java\ @* | *java\ *\ @*) line=$(arguments_of "$1" 2>/dev/null | tr '\n' ' ') ;;
   esac
-  case $command in
+  case $line in
     *java\ *org.apache.pulsar.zookeeper.*Starter\ * | *java\ *.HQuorumPeer\ *) ;;
     *java\ *-jar\ *zookeeper*.jar\ * | *java\ *-jar\ *marathon*.jar\ *) ;;
     *java\ *org.apache.zookeeper.server.* | *java\ *mesosphere.marathon* | *java\ *chronos* | *java\ *airbnb.scheduler*) ;;
     *mesos-master\ * | *mesos-slave\ * | *mesos-agent\ * | *mesos-dns\ * | *mesos-compose\ * | *mesos-m3s\ *) ;;
-    *) continue ;;
+    *) return 1 ;;
   esac
   # Skip a shell or "sudo" that only started the daemon.
-  case $(echo "$command" | cut -d ' ' -f 1) in
+  case $(echo "$line" | cut -d ' ' -f 1) in
     *java | *mesos-*) ;;
-    *) continue ;;
+    *) return 1 ;;
   esac
-  # A Mesos task belongs to its framework, and so do its secrets.
-  if words_in "$process/environ" | grep -q '^MESOS_SANDBOX='; then
-    echo "$id" >>tasks
-    continue
-  fi
+  printf '%s\n' "$line"
+)
+
+# Records the current process's command line, environment, limits, user, working directory and service.
+describe_daemon() (
   cat "$process/cmdline" >"processes/$id"
   cat "$process/environ" >"environments/$id" || echo "processes it couldn't read the environment of process $id" >>gaps
   cat "$process/limits" >"limits/$id"
   stat -c "$id %U %u" "$process" | awk '{ print $1, ($2 == "UNKNOWN" ? $3 : $2) }' >>users
-  folder=$(readlink "$process/cwd")
   echo "$id $folder" >>folders
   # With "direct", only the systemd service that gave the process its settings counts, not one with a nested cgroup.
   if unit=$(unit_of "$id" direct); then printf '%s\n' "$id $unit" >>services; fi
   job_files_of "$id" >>files
-  # A process in a container has its own root directory, and its paths mean nothing on the host.
-  root=
-  if [ "$(stat -Lc %d:%i "$process/root" 2>/dev/null || stat -c %d:%i /)" != "$(stat -c %d:%i /)" ]; then
-    root=$process/root
-    echo "$id $(grep -oE '[0-9a-f]{64}' "$process/cgroup" | tail -n 1 | grep . || echo unknown)" >>contained
-  else
-    installation_of "$process" >"installations/$id" 2>/dev/null
-    {
-      arguments_of "$process"
-      words_in "$process/environ" | grep -E '^(MESOS|MARATHON|CHRONOS|LIBPROCESS|ZOO)'
-    } 2>/dev/null | paths_in | readable_by "$process" >>files
-  fi
+)
+
+# Prints the path of the current process's configuration file below its root directory, and fails if it has none.
+configuration_of_daemon() (
   configuration=$(echo "$command" | grep -oE '[^ ]*\.(cfg|properties)' | tail -n 1)
   # ZooKeeper's last argument is its configuration file, whatever its name.
   last=$(arguments_of "$process" 2>/dev/null | tail -n 1)
@@ -219,13 +206,19 @@ for process in /proc/[0-9]*; do
     *zookeeper*) if (cd "$process/cwd" && { [ -f "$root$last" ] || [ -f "./$last" ]; }) 2>/dev/null; then configuration=$last; fi ;;
   esac
   case $configuration in
-    "") continue ;;
+    "") return 1 ;;
     /*) ;;
     *) configuration=$folder/$configuration ;;
   esac
-  if [ -e "$root$configuration" ] && ! is_plain_file "$root$configuration"; then continue; fi
+  if [ -e "$root$configuration" ] && ! is_plain_file "$root$configuration"; then return 1; fi
+  printf '%s\n' "$configuration"
+)
+
+# Lists or copies the files that the current process's configuration file $1 references, and queries a ZooKeeper server.
+collect_configuration() (
+  configuration=$1
   # The daemon read this file in its first seconds, so record later changes. ZooKeeper itself rewrites a file that sets dynamicConfigFile.
-  started=$(start_date_of "$id") || continue
+  started=$(start_date_of "$id") || return
   if ! grep -qs '^dynamicConfigFile' "$root$configuration" &&
     find -L "$root$configuration" -newermt "@$((started + 3))" 2>/dev/null | grep -q .; then
     echo "$id $configuration" >>changed
@@ -248,7 +241,41 @@ for process in /proc/[0-9]*; do
       *org.apache.zookeeper.server.* | *.zookeeper.*Starter\ * | *.HQuorumPeer\ * | *-jar\ *zookeeper*) ask_zookeeper "$configuration" "$dynamic" ;;
     esac
   } 2>/dev/null </dev/null
-done
+)
+
+# Collects the current process, which has the directory $process in /proc, the ID $id, and the command line $command.
+collect_daemon() (
+  # A Mesos task belongs to its framework, and so do its secrets.
+  if words_in "$process/environ" | grep -q '^MESOS_SANDBOX='; then
+    echo "$id" >>tasks
+    return
+  fi
+  folder=$(readlink "$process/cwd")
+  describe_daemon
+  # A process in a container has its own root directory, and its paths mean nothing on the host.
+  root=
+  if [ "$(stat -Lc %d:%i "$process/root" 2>/dev/null || stat -c %d:%i /)" != "$(stat -c %d:%i /)" ]; then
+    root=$process/root
+    echo "$id $(grep -oE '[0-9a-f]{64}' "$process/cgroup" | tail -n 1 | grep . || echo unknown)" >>contained
+  else
+    installation_of "$process" >"installations/$id" 2>/dev/null
+    {
+      arguments_of "$process"
+      words_in "$process/environ" | grep -E '^(MESOS|MARATHON|CHRONOS|LIBPROCESS|ZOO)'
+    } 2>/dev/null | paths_in | readable_by "$process" >>files
+  fi
+  configuration=$(configuration_of_daemon) && collect_configuration "$configuration"
+)
+
+# Running daemons, however they were started, and the files that they reference.
+# "programs" lists what was searched for. Only for those does mesosc conclude from a missing process that the daemon is stopped.
+collect_processes() (
+  echo 'zookeeper mesos-master mesos-agent marathon chronos mesos-dns mesos-compose m3s' >programs
+  for process in /proc/[0-9]*; do
+    id=$(basename "$process")
+    command=$(daemon_command_of "$process") && collect_daemon
+  done
+)
 
 # Whether a query would change the host: it starts Docker if systemd listens on its behalf, and creates Podman's storage.
 is_dormant() {
@@ -259,157 +286,181 @@ is_dormant() {
 }
 
 # Containers of daemons: the engine's description of each container and of its image, and the files that they mount.
-for engine in docker podman; do
-  if ! command -v $engine >/dev/null || is_dormant $engine; then continue; fi
-  ids=$(timeout 10 $engine ps --quiet --no-trunc 2>/dev/null) || echo "containers $engine didn't respond" >>gaps
-  for id in $ids; do
-    inspect="timeout 10 $engine inspect"
-    if ! grep -q "$id" contained; then
-      $inspect --format '{{.Config.Image}}' "$id" | grep -qE 'zookeeper|mesos|marathon|chronos|m3s' || continue
-      if $inspect --format '{{.Config.Env}}' "$id" | grep -q 'MESOS_SANDBOX='; then continue; fi
-    fi
-    $inspect "$id" "$($inspect --format '{{.Image}}' "$id")" >"containers/$engine-$id"
-    $inspect --format '{{range .Mounts}}{{println .Source}}{{end}}' "$id" | grep . | while read -r mounted; do
-      printf '%s\n' "$mounted" "$mounted/zoo.cfg" "$mounted/java.env" "$mounted/zookeeper-env.sh" "$mounted/myid"
-    done >>files
+collect_containers() (
+  for engine in docker podman; do
+    if ! command -v $engine >/dev/null || is_dormant $engine; then continue; fi
+    ids=$(timeout 10 $engine ps --quiet --no-trunc 2>/dev/null) || echo "containers $engine didn't respond" >>gaps
+    for id in $ids; do
+      inspect="timeout 10 $engine inspect"
+      if ! grep -q "$id" contained; then
+        $inspect --format '{{.Config.Image}}' "$id" | grep -qE 'zookeeper|mesos|marathon|chronos|m3s' || continue
+        if $inspect --format '{{.Config.Env}}' "$id" | grep -q 'MESOS_SANDBOX='; then continue; fi
+      fi
+      $inspect "$id" "$($inspect --format '{{.Image}}' "$id")" >"containers/$engine-$id"
+      $inspect --format '{{range .Mounts}}{{println .Source}}{{end}}' "$id" | grep . | while read -r mounted; do
+        printf '%s\n' "$mounted" "$mounted/zoo.cfg" "$mounted/java.env" "$mounted/zookeeper-env.sh" "$mounted/myid"
+      done >>files
+    done
   done
-done
+)
 
 # The daemons' units as systemd has loaded them, with the files that they consist of and the custom scripts that they run.
-if has_systemd; then
-  for name in $({
-    cut -d ' ' -f 2 services
-    timeout 10 systemctl list-units --all --full --plain --no-legend --type=service |
-      grep -oE '^[^ ]*(zookeeper|mesos|marathon|chronos|m3s)[^ ]*' | sed 's/\.service$//'
-  } | sort -u); do
-    timeout 10 systemctl show "$name.service" -p ActiveState -p SubState -p FragmentPath -p SourcePath -p DropInPaths \
-      -p EnvironmentFile -p EnvironmentFiles -p Restart -p RestartUSec -p TimeoutStopUSec >"units/$name"
-    tr '= ' '\n' <"units/$name" | grep '^/' >>files
-    timeout 10 systemctl show "$name.service" -p ExecStart | sed -n 's/^ExecStart={ path=\([^ ]*\).*/\1/p' |
-      grep -vE '^(/usr)?/(s?bin|lib|share)/' >>files
-  done
-else
-  echo "units systemd isn't running" >>gaps
-fi
+collect_units() (
+  if has_systemd; then
+    for name in $({
+      cut -d ' ' -f 2 services
+      timeout 10 systemctl list-units --all --full --plain --no-legend --type=service |
+        grep -oE '^[^ ]*(zookeeper|mesos|marathon|chronos|m3s)[^ ]*' | sed 's/\.service$//'
+    } | sort -u); do
+      timeout 10 systemctl show "$name.service" -p ActiveState -p SubState -p FragmentPath -p SourcePath -p DropInPaths \
+        -p EnvironmentFile -p EnvironmentFiles -p Restart -p RestartUSec -p TimeoutStopUSec >"units/$name"
+      tr '= ' '\n' <"units/$name" | grep '^/' >>files
+      timeout 10 systemctl show "$name.service" -p ExecStart | sed -n 's/^ExecStart={ path=\([^ ]*\).*/\1/p' |
+        grep -vE '^(/usr)?/(s?bin|lib|share)/' >>files
+    done
+  else
+    echo "units systemd isn't running" >>gaps
+  fi
+)
 
 # Files that start daemons under other service names or outside the init system: rc.local, cron, runit and supervisor.
-grep -lE 'zookeeper|zkServer|mesos|marathon|chronos' /etc/rc.local /etc/rc.d/rc.local \
-  /etc/systemd/system/*.service /etc/init/*.conf \
-  /etc/crontab /etc/cron.d/* /var/spool/cron/* /var/spool/cron/crontabs/* \
-  /etc/service/*/run /var/service/*/run /service/*/run \
-  /etc/supervisord.conf /etc/supervisor/*.conf /etc/supervisor/conf.d/* /etc/supervisord.d/* 2>/dev/null |
-  sed -n 'p; s|/run$|/env|p; s|/env$|/conf|p' >>files
+collect_launchers() (
+  grep -lE 'zookeeper|zkServer|mesos|marathon|chronos' /etc/rc.local /etc/rc.d/rc.local \
+    /etc/systemd/system/*.service /etc/init/*.conf \
+    /etc/crontab /etc/cron.d/* /var/spool/cron/* /var/spool/cron/crontabs/* \
+    /etc/service/*/run /var/service/*/run /service/*/run \
+    /etc/supervisord.conf /etc/supervisor/*.conf /etc/supervisor/conf.d/* /etc/supervisord.d/* 2>/dev/null |
+    sed -n 'p; s|/run$|/env|p; s|/env$|/conf|p' >>files
+)
 
 # The paths that the last rollout wrote for each service, and which of them have changed since. Only root can read these records.
-for list in /var/lib/mesosc/*.files; do
-  name=$(basename "$list" .files)
-  case $name in bundle@* | '*') continue ;; esac
-  mkdir -p deployed && cat "$list" >"deployed/$name.files"
-  # is_delivered excuses a file that another service's rollout, or an interrupted update, has replaced.
-  # The status is 1 if files differ.
-  { LC_ALL=C tar --compare -f "${list%.files}.tar" -C / 2>&1 || [ $? = 1 ] || echo failed; } |
-    grep -v ': Mod time differs$' |
-    while IFS= read -r line; do is_delivered "${line%%: *}" || printf '%s\n' "$line"; done >"deployed/$name.drift"
-done
+collect_drift() (
+  for list in /var/lib/mesosc/*.files; do
+    name=$(basename "$list" .files)
+    case $name in bundle@* | '*') continue ;; esac
+    mkdir -p deployed && cat "$list" >"deployed/$name.files"
+    # is_delivered excuses a file that another service's rollout, or an interrupted update, has replaced.
+    # The status is 1 if files differ.
+    { LC_ALL=C tar --compare -f "${list%.files}.tar" -C / 2>&1 || [ $? = 1 ] || echo failed; } |
+      grep -v ': Mod time differs$' |
+      while IFS= read -r line; do is_delivered "${line%%: *}" || printf '%s\n' "$line"; done >"deployed/$name.drift"
+  done
+)
 
 # The node-level files that the playbook has delivered: whether each bundle is in effect, and its record. Only root can read them.
 # A bundle is a set of such files, for example a firewall. Its .facts file sets $verify, the command that tests whether the bundle
 # is in effect, and $record, its configuration as JSON.
-if [ "$(id -u)" = 0 ]; then
-  for facts in /var/lib/mesosc/bundle@*.facts; do
-    [ -f "$facts" ] || continue
-    sed -n '\|^var/lib/mesosc/|!s|^|/|p' "${facts%.facts}.files" >>files
-    # shellcheck disable=SC2016 # The inner shell expands the facts.
-    timeout 10 bash -c '. "$1" && if eval "$verify" >/dev/null 2>&1; then echo "active $record"; else echo "inactive $record"; fi' bash "$facts" </dev/null ||
-      bash -c '. "$1" && echo "unknown $record"' bash "$facts"
-  done >bundles
-  ls /etc/mesosc/*-firewall.rollout.nft >>files 2>/dev/null
-fi
-# Any user can read the firewall's table and script, which another tool may have delivered.
-ls /etc/mesosc/*-firewall.nft /etc/mesosc/*-firewall.sh >>files 2>/dev/null
+collect_bundles() (
+  if [ "$(id -u)" = 0 ]; then
+    for facts in /var/lib/mesosc/bundle@*.facts; do
+      [ -f "$facts" ] || continue
+      sed -n '\|^var/lib/mesosc/|!s|^|/|p' "${facts%.facts}.files" >>files
+      # shellcheck disable=SC2016 # The inner shell expands the facts.
+      timeout 10 bash -c '. "$1" && if eval "$verify" >/dev/null 2>&1; then echo "active $record"; else echo "inactive $record"; fi' bash "$facts" </dev/null ||
+        bash -c '. "$1" && echo "unknown $record"' bash "$facts"
+    done >bundles
+    ls /etc/mesosc/*-firewall.rollout.nft >>files 2>/dev/null
+  fi
+  # Any user can read the firewall's table and script, which another tool may have delivered.
+  ls /etc/mesosc/*-firewall.nft /etc/mesosc/*-firewall.sh >>files 2>/dev/null
+)
 
-# The servers that an unfinished restore has stopped.
-grep -lx restore /var/lib/mesosc/*.paused 2>/dev/null >>files
+# The services that are down on purpose.
+collect_stopped_services() (
+  # The servers that an unfinished restore has stopped.
+  grep -lx restore /var/lib/mesosc/*.paused 2>/dev/null >>files
+  # The services that "mesosc stop" has taken out of service.
+  ls /var/lib/mesosc/*.stopped >>files 2>/dev/null
+)
 
 # The deployed services that are down, and have logged that their data is corrupt. The messages stay on the host.
 # In a service's facts, $log_corruption identifies those messages. The first word of $data is the subdirectory with the data,
 # such as version-2, below the first of the $directories.
-for facts in /var/lib/mesosc/*.facts; do
-  [ -r "$facts" ] || continue
-  service=$(basename "$facts" .facts)
-  bash -c '. "$1" && printf "%s\n" "$log_corruption" "$port" "${data%% *}" "$directories"' bash "$facts" </dev/null | {
-    IFS= read -r log_corruption && read -r port && read -r below && IFS= read -r directory &&
-      has_logged_corruption "$directory/$below" && echo "$service" >>corrupt
-  }
-done
-
-# The services that "mesosc stop" has taken out of service.
-ls /var/lib/mesosc/*.stopped >>files 2>/dev/null
+collect_corruption() (
+  for facts in /var/lib/mesosc/*.facts; do
+    [ -r "$facts" ] || continue
+    service=$(basename "$facts" .facts)
+    bash -c '. "$1" && printf "%s\n" "$log_corruption" "$port" "${data%% *}" "$directories"' bash "$facts" </dev/null | {
+      IFS= read -r log_corruption && read -r port && read -r below && IFS= read -r directory &&
+        has_logged_corruption "$directory/$below" && echo "$service" >>corrupt
+    }
+  done
+)
 
 # Why a start guard would refuse. A guard is the script that keeps a service from starting if its disk or its data is missing.
 # It changes nothing before the line that creates the data directories, so only the part before that line runs.
-first_change='^each_part require_prepared$'
-for guard in /etc/mesosc/*-guard.sh; do
-  if [ "$(id -u)" != 0 ] || [ ! -f "$guard" ]; then continue; fi
-  # A current guard sets its values, and then sources the shared code, its library. The branches handle, in order: a guard of 0.5 or
-  # older, which has all code itself; an unrecognized guard; a current guard; and one whose library is missing.
-  library=$(grep -o -m 1 '/etc/mesosc/lib/[a-z-]*guard\.sh' "$guard" | head -n 1)
-  if grep -q "$first_change" "$guard"; then
-    code=$(sed "/$first_change/,\$d" "$guard")
-  elif ! grep -q '^# The library ' "$guard"; then
-    continue
-  elif grep -qs "$first_change" "$library"; then
-    code=$(sed '/^# The library /,$d' "$guard" && sed "/$first_change/,\$d" "$library")
-  else
-    # Without its library, the guard only refuses.
-    code=$(sed '/^# The library /,$d' "$guard" && tail -n 2 "$guard")
-  fi
-  timeout 10 sh -c "$code" >>refusals 2>&1 </dev/null
-done
+collect_start_refusals() (
+  first_change='^each_part require_prepared$'
+  for guard in /etc/mesosc/*-guard.sh; do
+    if [ "$(id -u)" != 0 ] || [ ! -f "$guard" ]; then continue; fi
+    # A current guard sets its values, and then sources the shared code, its library. The branches handle, in order: a guard of 0.5 or
+    # older, which has all code itself; an unrecognized guard; a current guard; and one whose library is missing.
+    library=$(grep -o -m 1 '/etc/mesosc/lib/[a-z-]*guard\.sh' "$guard" | head -n 1)
+    if grep -q "$first_change" "$guard"; then
+      code=$(sed "/$first_change/,\$d" "$guard")
+    elif ! grep -q '^# The library ' "$guard"; then
+      continue
+    elif grep -qs "$first_change" "$library"; then
+      code=$(sed '/^# The library /,$d' "$guard" && sed "/$first_change/,\$d" "$library")
+    else
+      # Without its library, the guard only refuses.
+      code=$(sed '/^# The library /,$d' "$guard" && tail -n 2 "$guard")
+    fi
+    timeout 10 sh -c "$code" >>refusals 2>&1 </dev/null
+  done
+)
 
-# Why a firewall guard would refuse: a test run of its script, such as /etc/mesosc/c-firewall.sh, and of the rules beside it.
-rule_problems() {
+# Prints the problems of a firewall. $1 is the path of its script and its rules, without the ending.
+rule_problems() (
   command -v nft >/dev/null || { echo "nft is missing. Install the package nftables." && return; }
   sh -n "$1.sh" || return
   for rules in "$1.nft" "$1.rollout.nft"; do
     [ "$rules" = "$1.nft" ] || [ -e "$rules" ] || continue
     output=$(timeout 10 nft -c -f "$rules" 2>&1) || printf '%s\n' "$output"
   done
-}
-for guard in /etc/mesosc/*.firewall-guard.sh; do
-  [ "$(id -u)" = 0 ] && script=$(grep -so -m 1 '/etc/mesosc/[^ /]*-firewall\.sh' "$guard") || continue
-  problem=$(PATH=$PATH:/usr/sbin:/sbin rule_problems "${script%.sh}" 2>&1 </dev/null | head -n 1)
-  [ -z "$problem" ] || echo "mesosc: not starting $(basename "$guard" .firewall-guard.sh): its firewall rules can't be loaded: $problem"
-done >>refusals
+)
+
+# Why a firewall guard would refuse: a test run of its script, such as /etc/mesosc/c-firewall.sh, and of the rules beside it.
+collect_firewall_refusals() (
+  for guard in /etc/mesosc/*.firewall-guard.sh; do
+    [ "$(id -u)" = 0 ] || continue
+    script=$(grep -so -m 1 '/etc/mesosc/[^ /]*-firewall\.sh' "$guard") || continue
+    problem=$(PATH=$PATH:/usr/sbin:/sbin rule_problems "${script%.sh}" 2>&1 </dev/null | head -n 1)
+    [ -z "$problem" ] || echo "mesosc: not starting $(basename "$guard" .firewall-guard.sh): its firewall rules can't be loaded: $problem"
+  done >>refusals
+)
 
 # The schedule, the last run and the archives of each backup script. A network file system can hang.
-for script in /etc/mesosc/*-backup.sh; do
-  if [ ! -f "$script" ] || [ "$(id -u)" != 0 ]; then continue; fi
-  mkdir -p backups
-  { timeout 20 bash "$script" list || printf '\nerror=the backup script failed, or took more than 20 seconds\n'; } \
-    >"backups/$(basename "$script" -backup.sh)" 2>/dev/null </dev/null
-done
+collect_backups() (
+  for script in /etc/mesosc/*-backup.sh; do
+    if [ ! -f "$script" ] || [ "$(id -u)" != 0 ]; then continue; fi
+    mkdir -p backups
+    { timeout 20 bash "$script" list || printf '\nerror=the backup script failed, or took more than 20 seconds\n'; } \
+      >"backups/$(basename "$script" -backup.sh)" 2>/dev/null </dev/null
+  done
+)
 
 # The certificates that services present. "mesosc status --ssh" sets tls_endpoints, with HOST:PORT on each line.
 # openssl prints the chain even if the service then rejects the handshake. ZooKeeper logs that as an error, so it gets its own
 # certificate if openssl can read the key store without a password.
-own_store=$(sed -n 's/^key_store=//p' /var/lib/mesosc/zookeeper*.facts 2>/dev/null | head -n 1)
-grep -qsx -e '-----BEGIN PRIVATE KEY-----' "$own_store" || own_store=
-printf '%s\n' "${tls_endpoints-}" | grep . | while IFS= read -r endpoint; do
-  mkdir -p certificates
-  if command -v openssl >/dev/null; then
-    timeout 10 openssl s_client -showcerts -connect "$endpoint" ${own_store:+-cert "$own_store"} 2>/dev/null </dev/null |
-      sed -n '/^-----BEGIN CERTIFICATE-----/,/^-----END/p'
-  else
-    echo "no openssl"
-  fi >"certificates/$endpoint"
-done
+collect_certificates() (
+  own_store=$(sed -n 's/^key_store=//p' /var/lib/mesosc/zookeeper*.facts 2>/dev/null | head -n 1)
+  grep -qsx -e '-----BEGIN PRIVATE KEY-----' "$own_store" || own_store=
+  printf '%s\n' "${tls_endpoints-}" | grep . | while IFS= read -r endpoint; do
+    mkdir -p certificates
+    if command -v openssl >/dev/null; then
+      timeout 10 openssl s_client -showcerts -connect "$endpoint" ${own_store:+-cert "$own_store"} 2>/dev/null </dev/null |
+        sed -n '/^-----BEGIN CERTIFICATE-----/,/^-----END/p'
+    else
+      echo "no openssl"
+    fi >"certificates/$endpoint"
+  done
+)
 
-# The versions of running masters and agents, and the host names of agents. The default ports are 5050 and 5051. A master's full
-# state can be large, so it is requested only from old masters that have no version endpoint.
 fetch() {
   curl --noproxy '*' -fsS -m 5 "$1" 2>/dev/null || wget --no-proxy -q -T 5 -t 1 -O - "$1" 2>/dev/null
 }
+
 # Keeps the version and the host name of a JSON object. The rest of a state has the commands and variables of tasks.
 identity_in() {
   sed 's/\\.//g' "$1" | awk 'BEGIN { RS = "\""; printf "{" }
@@ -418,33 +469,25 @@ identity_in() {
     { key = $0 }
     END { print "}" }'
 }
-ports=$(cat processes/* 2>/dev/null | tr '\0' '\n' | sed -n 's/^--port=//p')
-for port in $(printf '%s\n' 5050 5051 "$ports" | sort -u); do
-  for address in 127.0.0.1 $(cut -d ' ' -f 2 addresses); do
-    daemon=daemons/$port
-    mkdir -p "$daemon"
-    for page in 'slave(1)/state' 'slave(1)/state.json' version state.json; do
-      if fetch "http://$address:$port/$page" >"$work/state"; then
-        identity_in "$work/state" >"$daemon/state"
-        break 2
-      fi
+
+# The versions of running masters and agents, and the host names of agents. The default ports are 5050 and 5051. A master's full
+# state can be large, so it is requested only from old masters that have no version endpoint.
+collect_mesos_identities() (
+  ports=$(cat processes/* 2>/dev/null | tr '\0' '\n' | sed -n 's/^--port=//p')
+  for port in $(printf '%s\n' 5050 5051 "$ports" | sort -u); do
+    for address in 127.0.0.1 $(cut -d ' ' -f 2 addresses); do
+      daemon=daemons/$port
+      mkdir -p "$daemon"
+      for page in 'slave(1)/state' 'slave(1)/state.json' version state.json; do
+        if fetch "http://$address:$port/$page" >"$work/state"; then
+          identity_in "$work/state" >"$daemon/state"
+          break 2
+        fi
+      done
     done
   done
-done
+)
 
-# Configuration files: the daemons' own, their service definitions, and the links that enable services at boot.
-cd / || exit 1
-set -- etc/hosts etc/hostname etc/os-release usr/lib/os-release etc/lsb-release etc/redhat-release etc/debian_version \
-  etc/systemd/system/*.wants etc/rc[0-9].d etc/rc.d/rc[0-9].d
-# On Debian without systemd, this file lists the SysV scripts that start at boot.
-! has_boot_list || set -- "$@" etc/init.d/.depend.start
-for name in mesos marathon chronos zookeeper m3s; do set -- "$@" "etc/$name"*; done
-for name in mesos marathon chronos zookeeper m3s $(cut -d ' ' -f 2 "$work/mesosc/services" | sort -u); do
-  set -- "$@" "etc/default/$name"* "etc/sysconfig/$name"* "etc/alternatives/$name"* \
-    "etc/init/$name"* "etc/init.d/$name"* "etc/rc.d/init.d/$name"* \
-    "etc/systemd/system/$name"* "usr/lib/systemd/system/$name"*
-  [ -h lib ] || set -- "$@" "lib/systemd/system/$name"*
-done
 # Prints the real path of $1, and every symbolic link on the way to it.
 with_links() (
   readlink -f "$1"
@@ -458,26 +501,44 @@ with_links() (
     path=${path%/*}
   done
 )
-find "$@" \( -type f -o -type l \) 2>/dev/null >"$work/found"
-# Add the files that daemons reference, and the targets of links. Only small text files can be configuration.
-find "$@" -type l 2>/dev/null | grep -vE '\.wants/|/rc[0-9]\.d/' | sed 's|^|/|' | cat - "$work/mesosc/files" | grep '^/' | sort -u |
-  while IFS= read -r file; do
-    if is_small_text "$file" 2>/dev/null; then with_links "$file"; fi
-  done | cut -c 2- | cat - "$work/found" | sort -u >"$work/paths"
-rm "$work/mesosc/files"
+
+# Writes $work/paths, with paths relative to the current directory, which is /.
+# These are the configuration files: the daemons' own, their service definitions, and the links that enable services at boot.
+list_configuration_files() (
+  set -- etc/hosts etc/hostname etc/os-release usr/lib/os-release etc/lsb-release etc/redhat-release etc/debian_version \
+    etc/systemd/system/*.wants etc/rc[0-9].d etc/rc.d/rc[0-9].d
+  # On Debian without systemd, this file lists the SysV scripts that start at boot.
+  ! has_boot_list || set -- "$@" etc/init.d/.depend.start
+  for name in mesos marathon chronos zookeeper m3s; do set -- "$@" "etc/$name"*; done
+  for name in mesos marathon chronos zookeeper m3s $(cut -d ' ' -f 2 "$work/mesosc/services" | sort -u); do
+    set -- "$@" "etc/default/$name"* "etc/sysconfig/$name"* "etc/alternatives/$name"* \
+      "etc/init/$name"* "etc/init.d/$name"* "etc/rc.d/init.d/$name"* \
+      "etc/systemd/system/$name"* "usr/lib/systemd/system/$name"*
+    [ -h lib ] || set -- "$@" "lib/systemd/system/$name"*
+  done
+  find "$@" \( -type f -o -type l \) 2>/dev/null >"$work/found"
+  # Add the files that daemons reference, and the targets of links. Only small text files can be configuration.
+  find "$@" -type l 2>/dev/null | grep -vE '\.wants/|/rc[0-9]\.d/' | sed 's|^|/|' | cat - "$work/mesosc/files" | grep '^/' | sort -u |
+    while IFS= read -r file; do
+      if is_small_text "$file" 2>/dev/null; then with_links "$file"; fi
+    done | cut -c 2- | cat - "$work/found" | sort -u >"$work/paths"
+  rm "$work/mesosc/files"
+)
 
 # Private keys stay on the host. The archive has this marker in their place, which mesosc reads as an unknown value.
 marker=MESOSC_OMITTED_PRIVATE_KEY
-export LC_ALL=C
 # In Base64: the PEM label at each of the three offsets, and the start of an RSA key, a PKCS#12 file or a Java keystore.
 encoded='UFJJVkFURSBLRVkt|UklWQVRFIEtFWS0t|SVZBVEUgS0VZLS0t|BgkqhkiG9w0BAQEFAAS|MII...IBAAK|MII...IBAzCC|/u3\+7QAAAA'
+
 has_key() {
   tr -d '\000\r\n' <"$1" | sed 's/\\[rn]//g' | grep -aqE "BEGIN [A-Z0-9 ]*PRIVATE KEY|PuTTY-User-Key-File|$encoded"
 }
+
 # Keystores, keytabs and DER files have control characters.
 is_binary() {
   [ "$(tr -dc '\000-\010\016-\032' <"$1" | head -c 1 | wc -c)" -gt 0 ]
 }
+
 # Copies $1 to $2 without its PEM keys and the Base64 values of settings that contain one. If a key remains, only the marker is kept.
 copy_without_keys() {
   tr '\n\000' '\001\002' <"$1" |
@@ -486,42 +547,91 @@ copy_without_keys() {
   if has_key "$2"; then echo "$marker" >"$2"; fi
 }
 
-# Files that key options reference, whatever they contain. An option can also be set by a file with the option's name.
-key_option='(key_?file|key_?store[._](location|path)|keytab|secret_key)'
-{
-  cat "$work"/mesosc/processes/* "$work"/mesosc/environments/* "$work"/mesosc/containers/*
-  while IFS= read -r path; do
-    if [ -f "$path" ]; then echo " $path" && cat "$path"; fi
-  done <"$work/paths"
-} 2>/dev/null | tr '\000\t\r\n' '    ' |
-  grep -aoiE "${key_option}[\"'=: ]+(file:(//)?)?/[^\"' ;,]+" | sed 's|^[^/]*//*|/|' |
-  while IFS= read -r path; do readlink -f "$path"; done >"$work/keys"
+# Writes $work/keys, with the files that key options reference, whatever they contain.
+# An option can also be set by a file with the option's name.
+list_key_files() (
+  key_option='(key_?file|key_?store[._](location|path)|keytab|secret_key)'
+  {
+    cat "$work"/mesosc/processes/* "$work"/mesosc/environments/* "$work"/mesosc/containers/*
+    while IFS= read -r path; do
+      if [ -f "$path" ]; then echo " $path" && cat "$path"; fi
+    done <"$work/paths"
+  } 2>/dev/null | tr '\000\t\r\n' '    ' |
+    grep -aoiE "${key_option}[\"'=: ]+(file:(//)?)?/[^\"' ;,]+" | sed 's|^[^/]*//*|/|' |
+    while IFS= read -r path; do readlink -f "$path"; done >"$work/keys"
+)
+
 is_key_file() {
   case $1 in *.key | *.keytab | *.jks | *.p12 | *.pfx) return 0 ;; esac
   grep -qxF -e "$(readlink -f "$1")" "$work/keys" || is_binary "$1"
 }
 
-find "$work/mesosc" -type f | while IFS= read -r file; do
-  if has_key "$file"; then copy_without_keys "$file" "$work/copy" && mv "$work/copy" "$file" || exit 1; fi
-done || exit 1
+# A command line, an environment or a container's description can also contain a key.
+remove_keys_from_findings() (
+  find "$work/mesosc" -type f | while IFS= read -r file; do
+    if has_key "$file"; then copy_without_keys "$file" "$work/copy" && mv "$work/copy" "$file" || exit 1; fi
+  done
+)
 
-# The arguments for tar: each original file, or its copy without keys.
-set -- -C "$work" mesosc
-while IFS= read -r path; do
-  copy=$work/copies/$path
-  if [ -h "$path" ]; then
-    set -- "$@" -C / "$path"
-  elif [ ! -r "$path" ]; then
-    echo "collect.sh: cannot read /$path; run the script as root" >&2
-    incomplete=yes
-  elif is_key_file "$path"; then
-    mkdir -p "${copy%/*}" && echo "$marker" >"$copy" || exit 1
-    set -- "$@" -C "$work/copies" "$path"
-  elif has_key "$path"; then
-    mkdir -p "${copy%/*}" && copy_without_keys "$path" "$copy" && chmod "$(stat -c %a "$path")" "$copy" || exit 1
-    set -- "$@" -C "$work/copies" "$path"
-  else
-    set -- "$@" -C / "$path"
-  fi
-done <"$work/paths"
-tar -cf - "$@" && [ -z "${incomplete-}" ]
+# Fails if a file is unreadable, but still writes the other files.
+write_archive() (
+  # The arguments for tar: each original file, or its copy without keys.
+  set -- -C "$work" mesosc
+  while IFS= read -r path; do
+    copy=$work/copies/$path
+    if [ -h "$path" ]; then
+      set -- "$@" -C / "$path"
+    elif [ ! -r "$path" ]; then
+      echo "collect.sh: cannot read /$path; run the script as root" >&2
+      incomplete=yes
+    elif is_key_file "$path"; then
+      mkdir -p "${copy%/*}" && echo "$marker" >"$copy" || exit 1
+      set -- "$@" -C "$work/copies" "$path"
+    elif has_key "$path"; then
+      mkdir -p "${copy%/*}" && copy_without_keys "$path" "$copy" && chmod "$(stat -c %a "$path")" "$copy" || exit 1
+      set -- "$@" -C "$work/copies" "$path"
+    else
+      set -- "$@" -C / "$path"
+    fi
+  done <"$work/paths"
+  tar -cf - "$@" && [ -z "${incomplete-}" ]
+)
+
+# Unlike the jobs, this is no subshell, so that its traps get the signals to the script.
+main() {
+  check_prerequisites || exit
+  # The disk may be full or read-only.
+  work=$(mktemp -d -p "${TMPDIR:-/dev/shm}" 2>/dev/null || mktemp -d) || exit 1
+  trap 'rm -rf "$work"' EXIT
+  trap 'exit 1' HUP INT TERM
+  mkdir "$work/mesosc" && cd "$work/mesosc" || exit 1
+  mkdir processes environments limits installations answers roots containers units daemons
+  touch services contained files gaps tasks
+
+  note_hidden_processes
+  collect_host_facts
+  # The containers, the units and the identities depend on the processes.
+  collect_processes
+  collect_containers
+  collect_units
+  collect_launchers
+  collect_drift
+  collect_bundles
+  collect_stopped_services
+  collect_corruption
+  collect_start_refusals
+  collect_firewall_refusals
+  collect_backups
+  collect_certificates
+  collect_mesos_identities
+
+  cd / || exit 1
+  list_configuration_files
+  # The search for keys reads bytes, whatever their encoding.
+  export LC_ALL=C
+  list_key_files
+  remove_keys_from_findings || exit 1
+  write_archive
+}
+
+main
