@@ -39,6 +39,9 @@ const parts: Readonly<Record<string, () => void | Promise<void>>> = {
   "ansible-100": () => measureAnsible(100, 50),
 };
 
+// The playbooks require the Ansible that `npm run test:install` provides.
+process.env["PATH"] = [join(project, "node_modules/.cache/python-tools/path"), process.env["PATH"]].join(delimiter);
+
 const selected = process.argv.slice(2);
 /** Benchmarks that need root, and have their own arguments. */
 const programs = new Map([

@@ -19,7 +19,7 @@ const shared = {
   absWorkingDir: root,
   bundle: true,
   platform: "node",
-  // VS Code runs the language server on its own Node.js.
+  // VS Code runs the extension's copy on its own Node.js.
   target: "node24",
   // The package's `main` is a UMD module, whose imports esbuild can't follow.
   alias: { "jsonc-parser": "jsonc-parser/lib/esm/main.js" },

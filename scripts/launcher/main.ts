@@ -1,13 +1,14 @@
 #!/usr/bin/env node
 // The `mesosc` executable. It runs the bundle with V8's code cache, which halves the time of a short command.
 import { existsSync, readFileSync, statSync } from "node:fs";
+import { basename } from "node:path";
 import { compileWithCache } from "./code-cache.ts";
 
 /** The build defines it. */
 declare const BUNDLE_HASH: string;
 
-// VS Code runs the language server on its own Node.js.
-const requiredNode = process.argv[2] === "lsp" ? 24 : 26;
+// The extension has its copy in `server`, and runs it on the Node.js of VS Code.
+const requiredNode = basename(import.meta.dirname) === "server" ? 24 : 26;
 if (parseInt(process.versions.node) < requiredNode) {
   console.error(
     `error: mesosc requires Node.js ${requiredNode} or newer, but ${process.execPath} is ${process.version}`,

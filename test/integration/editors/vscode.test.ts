@@ -39,6 +39,7 @@ const clusters = {
 
 /** Disables distractions, animations and network access. */
 const settings = {
+  "chat.disableAIFeatures": true,
   "editor.cursorBlinking": "solid",
   "editor.minimap.enabled": false,
   // Editors close without a prompt.
@@ -49,6 +50,7 @@ const settings = {
   "extensions.ignoreRecommendations": true,
   "telemetry.telemetryLevel": "off",
   "workbench.enableExperiments": false,
+  "workbench.secondarySideBar.defaultVisibility": "hidden",
   "workbench.startupEditor": "none",
 };
 
@@ -69,8 +71,7 @@ describe.skipIf(nodeHome === undefined)("VS Code", () => {
     start.push("--builtin-extensions-dir", join(own, "builtin"));
     execFileSync(node, [...start, "--install-extension", join(own, "mesosc.vsix")], { env, stdio: "pipe" });
     const serving = "--bind-addr 127.0.0.1:0 --auth none --disable-workspace-trust --disable-update-check".split(" ");
-    const serve = () =>
-      visit(spawn(node, [...start, ...serving], { env, stdio: ["ignore", "pipe", "ignore"] }));
+    const serve = () => visit(spawn(node, [...start, ...serving], { env, stdio: ["ignore", "pipe", "ignore"] }));
     // The server exits if its child process takes more than ten seconds to start.
     server = await vi.waitFor(serve, { timeout: waitTimeout, interval: 1000 });
     folder = temporaryFolder({}, (remove) => removals.push(remove));

@@ -1,4 +1,5 @@
 // The package runs on every supported Node, and refuses an older one.
+import { cpSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { temporaryFolder } from "../../helpers/folder.ts";
@@ -44,8 +45,19 @@ describe.skipIf(!old || !ofVsCode || !newest)("the installed package", () => {
     );
   });
 
-  test("runs the language server on the Node of VS Code", async () => {
-    const editor = await startEditor({}, { command: [ofVsCode ?? "", mesosc] });
+  test("runs on the Node of VS Code, if it is laid out like the extension", async () => {
+    const server = join(folder, "node_modules/mesosc/server");
+    cpSync(join(server, "../dist"), server, { recursive: true });
+    await succeed(
+      ofVsCode ?? "",
+      join(server, "mesosc.js"),
+      "compile",
+      file,
+      "-o",
+      join(folder, "expected"),
+      "--check",
+    );
+    const editor = await startEditor({}, { command: [ofVsCode ?? "", join(server, "mesosc.js")] });
     await editor.open("cluster.mesos", cluster.replace("z*", "z1, z2"));
     expect((await editor.diagnostics("cluster.mesos")).map(({ code }) => code)).toContain("ensemble-even");
     expect(await editor.quit()).toBe(0);
