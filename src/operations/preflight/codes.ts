@@ -80,7 +80,11 @@ export const javaMismatch = declare<Words>({
 
 \`mesosc check\` infers the version from the operating system, and reports \`java-unsupported\`. Preflight reads it from the installation in \`jvm { home }\`, or else from the \`java\` that the start script finds.`,
   bad: `
-framework chronos on m[1..2] { jvm { home = "/usr/lib/jvm/default-java" }  zk_path = "/chronos" }`,
+framework chronos on m[1..2] {
+  zk_path      = "/chronos"
+  chronos.user = nobody
+  jvm { home = "/usr/lib/jvm/default-java" }
+}`,
   good: ["default-java", "temurin-8-jre-amd64"],
   ...fromWords,
 });
@@ -162,7 +166,10 @@ export const pathInaccessible = declare<Words>({
 
 Files and directories that mesosc creates don't have to exist. The finding is an error if the daemon doesn't work without the path, and otherwise a warning.`,
   bad: `
-framework marathon on m[1..2] { plugin_dir = "/root/plugins"  plugin_conf = "/root/plugins/plugins.json" }`,
+framework marathon on m[1..2] {
+  mesos_user = nobody
+  plugin_dir = "/root/plugins"  plugin_conf = "/root/plugins/plugins.json"
+}`,
   good: ['"/root/plugins"  plugin_conf = "/root', '"/opt/plugins"  plugin_conf = "/opt'],
   ...fromWords,
 });

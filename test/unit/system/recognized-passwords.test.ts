@@ -28,7 +28,11 @@ const places: Readonly<Record<string, readonly string[]>> = {
     'docker_config = ‹{ "auths": { "registry": { "auth": "%" } } }›',
     "environment { SMTP_PASS = «%» }",
   ],
-  "framework marathon on z1": ["environment { JAVA_OPTS = «-Dsmtp.password=%» }", "http_credentials = «admin:%»"],
+  "framework marathon on z1": [
+    "environment { JAVA_OPTS = «-Dsmtp.password=%» }",
+    "http_credentials = «admin:%»",
+    "mesos_user = nobody",
+  ],
 };
 
 const forms = ["literal", "let", "define", "interpolation", "json", "label"] as const;

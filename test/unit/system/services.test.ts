@@ -236,6 +236,7 @@ const daemons: readonly Daemon[] = [
       "0644 root /etc/default/marathon",
       "0644 root /etc/marathon/conf/hostname",
       "0644 root /etc/marathon/conf/master",
+      "0644 root /etc/marathon/conf/mesos_user",
       "0644 root /etc/marathon/conf/zk",
     ],
   },
@@ -249,7 +250,7 @@ const daemons: readonly Daemon[] = [
         ...marathon,
         command: [
           "/opt/marathon-1.4.13/bin/start",
-          ...["--hostname", "10.0.0.9", "--master", `${zk}/mesos`, "--zk", `${zk}/marathon`],
+          ...["--hostname", "10.0.0.9", "--master", `${zk}/mesos`, "--mesos_user", "root", "--zk", `${zk}/marathon`],
         ],
         workingDirectory: "/opt/marathon-1.4.13",
       },
@@ -294,6 +295,7 @@ const daemons: readonly Daemon[] = [
     files: [
       "0644 root /etc/chronos/conf/hostname",
       "0644 root /etc/chronos/conf/http_port",
+      "0644 root /etc/chronos/conf/user",
       "0644 root /etc/chronos/conf/zk_path",
       "0644 root /etc/default/chronos",
       "0644 root /etc/mesos/zk",

@@ -37,7 +37,7 @@ test("changed libraries change the nodes' files, but not the snapshot", () => {
 });
 
 test("the guard, the backup code and the SysV supervisor are listed without their content", () => {
-  expect(compiled(builtinTargets()).snapshot.match(/(?<=^library \/etc\/mesosc\/lib\/)\w+(?=.*\n(?! ))/gm)).toEqual(
-    expect.arrayContaining(["guard", "backup", "sysv"]),
+  expect(compiled(builtinTargets()).snapshot.match(/(?<=^library \/etc\/mesosc\/lib\/)[\w-]+(?=.*\n(?! ))/gm)).toEqual(
+    expect.arrayContaining(["start-guard", "backup", "sysv"]),
   );
 });

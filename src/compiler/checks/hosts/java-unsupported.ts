@@ -26,8 +26,12 @@ mesosc assumes that a host has the default Java of its operating system. To use 
 
 \`jvm { version = 8 }\` declares the version of the Java in \`home\` or, if \`home\` isn't set, of the host's \`java\` command.`,
   bad: `
-framework chronos on m[1..2] { jvm { version = 17 }  zk_path = "/chronos" }
-                                               ^^ Java 17`,
+framework chronos on m[1..2] {
+  zk_path      = "/chronos"
+  chronos.user = nobody
+  jvm { version = 17 }
+                  ^^ Java 17
+}`,
   good: ["version = 17", 'home = "/usr/lib/jvm/temurin-8-jre-amd64"'],
   *checkRole({ members }) {
     for (const member of members) {

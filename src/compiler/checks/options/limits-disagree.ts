@@ -24,8 +24,12 @@ If you raise \`jute.maxbuffer\` for an ensemble, also raise it in the JVM of eac
   bad: `
 agents on a[1..2] { executor_registration_timeout = 10min }
                                                     ^^^^^ greater than task_launch_timeout (5 min)
-framework marathon on m[1..2] { task_launch_confirm_timeout = 15min }`,
-  good: ["15min }", "15min  task_launch_timeout = 15min }"],
+framework marathon on m[1..2] {
+  mesos_user = nobody
+
+  task_launch_confirm_timeout = 15min
+}`,
+  good: ["15min", "15min  task_launch_timeout = 15min"],
   *run(cluster) {
     yield* smallerBuffers(cluster);
     for (const found of findViolations(cluster, ({ must }) => must === "exceed" || must === "not-exceed")) {

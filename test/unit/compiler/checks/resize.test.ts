@@ -21,7 +21,12 @@ test.each([
     "masters on m* except m3 { on m4 { port = 5055 } }",
   ],
   ["masters-single", five, "masters on m1", "masters on m[1..3]"],
-  ["framework-single", `${five}masters on m*\n`, "framework marathon on m1", "framework marathon on m[1..2]"],
+  [
+    "framework-single",
+    `${five}masters on m*\n`,
+    "framework marathon on m1 { mesos_user = root }",
+    "framework marathon on m[1..2] { mesos_user = root }",
+  ],
 ])("%s: %#", (code, start, before, after) => {
   expect(afterFix(code, start + before)).toBe(start + after);
 });

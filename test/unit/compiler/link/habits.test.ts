@@ -147,7 +147,11 @@ const suggestions: typeof safe = [
   ["agents on m*:!m1", "!", "agents on m* except m1"],
   ["ensemble main in m*", "in", "ensemble main on m*"],
   ["masters main on m*", "main", "masters on m*"],
-  [framework("marathon batch"), "batch", framework("marathon as batch")],
+  [
+    `${framework("marathon batch")} { mesos_user = root }`,
+    "batch",
+    `${framework("marathon as batch")} { mesos_user = root }`,
+  ],
   ["client kafka events at 10.3.0.1", "events", "client kafka as events at 10.3.0.1"],
   [`let $d = "/srv/a"\n${ensemble("dataDir = $d")}`, "$d", withDirectory("$d")],
 ];

@@ -196,12 +196,14 @@ test("observers in another data center, and an ensemble for Kafka", async () => 
     ensemble main on zk* {
       observers         = fra*
       tickTime          = 3000
+      # TODO: the ensemble can lose data (\`mesosc explain sync-unsafe\`); upgrade to 3.9.7 (set \`version = 3.9.7\` in ensemble main) with \`packaging = tarball  user = zookeeper\`, and remove \`forceSnapshotSync\`
       forceSnapshotSync = true
       jvm { heap = 4GB  options = ["-XX:+UseG1GC"] }
       on fra* { jvm { heap = 2GB } }
     }
 
     ensemble kafka on kafka* {
+      # TODO: the ensemble can lose data (\`mesosc explain sync-unsafe\`); upgrade to 3.9.7 (set \`version = 3.9.7\` in ensemble kafka) with \`packaging = tarball  user = zookeeper\`, and remove \`forceSnapshotSync\`
       forceSnapshotSync = true
       jvm { heap = 1GB }
     }

@@ -84,7 +84,7 @@ describe("the variables that a tag reads", () => {
   ])("import of %s leaves out what has no effect", async (image, variables, absent) => {
     const { results } = await mesosc(["import", "."], { folder: temporaryFolder(single(image, variables)) });
     expect(results).toContain("zookeeper");
-    expect(results.replaceAll(/ +/g, " ")).not.toContain(absent);
+    expect(results.replaceAll(/ +/g, " ").replaceAll(/# TODO: servers reject.*/g, "")).not.toContain(absent);
   });
 
   test("Bitnami's former name is reported only for Docker Hub", async () => {

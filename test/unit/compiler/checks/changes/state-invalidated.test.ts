@@ -17,8 +17,13 @@ test.each([
   ["a removed role", marathon("mesos_role = web"), marathon(""), "rejects every deployment"],
   ["a role before 1.9", marathon("mesos_role = a", "1.8.222"), marathon("mesos_role = b", "1.8.222"), "volumes"],
   ["a feature", marathon("enable_features = [secrets, vips]"), marathon(""), "removes secrets from"],
-  ["the user", marathon(""), marathon("mesos_user = nobody"), "exits when it is elected"],
-  ["the user in an upgrade", marathon("user = joe", "1.4.13"), marathon(""), "exits when it is elected"],
+  ["the user", marathon("mesos_user = root"), marathon("mesos_user = nobody"), "exits when it is elected"],
+  [
+    "the user in an upgrade",
+    marathon("user = joe  mesos_user = joe", "1.4.13"),
+    marathon("mesos_user = root"),
+    "exits when it is elected",
+  ],
   ["checkpointing", marathon(""), marathon("checkpoint = false"), "exits when it is elected"],
   ["a limit", marathon("", "1.1.7"), marathon("max_apps = 5", "1.1.7"), "every deployment"],
   ["a role of the masters", masters("roles = [a, b]"), masters("roles = [a]"), "removes b from"],
@@ -30,7 +35,7 @@ test.each([
 });
 
 test.each([
-  ["the default, written out", marathon(""), marathon('mesos_role = "*"  mesos_user = root')],
+  ["the default, written out", marathon(""), marathon('mesos_role = "*"')],
   ["an upgrade that brings defaults", marathon("", "1.4.13"), marathon("")],
   ["the first role before 1.9", marathon("", "1.8.222"), marathon("mesos_role = web", "1.8.222")],
   ["an added feature", marathon("enable_features = [secrets]"), marathon("enable_features = [vips, secrets]")],

@@ -66,7 +66,7 @@ test("fault domains must be set on both masters and agents", () => {
 
 test("masters that reject root's frameworks require a different user", () => {
   const of = (marathon: string) => found("mesos = 1.5.0  marathon = 1.8.218", "root_submissions = false", marathon);
-  expect(of("framework marathon on m[1..2]")).toEqual([
+  expect(of("framework marathon on m[1..2] { mesos_user = root }")).toEqual([
     "`root_submissions = false` of masters requires a `mesos_user` other than root for framework marathon",
   ]);
   expect(of("framework marathon on m[1..2] { mesos_user = web }")).toEqual([]);

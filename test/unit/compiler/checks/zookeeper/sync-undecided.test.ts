@@ -188,7 +188,7 @@ test.each(["true", "false"])(
     expect(await mesosc(["compile", "-o", "out"], { folder })).toMatchObject({ exitCode: 0 });
     const { results } = await mesosc(["import", "out"], { folder });
     expect(results).toMatch(new RegExp(`forceSnapshotSync += ${value}`));
-    expect(results).not.toMatch(/allow|tarball/);
+    expect(results.replaceAll(/# TODO.*/g, "")).not.toMatch(/allow|tarball/);
     expect(errorsOf(results)).toEqual([]);
   },
 );

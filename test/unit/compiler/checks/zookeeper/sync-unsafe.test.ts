@@ -178,7 +178,7 @@ describe("existing files", () => {
 
   test("keep their values when they are imported", async () => {
     const { results, messages: summary } = await mesosc(["import", "."], { folder: temporaryFolder(compose("3.8.4")) });
-    expect(results).toMatch(/snapshotSizeFactor += 0\.33\n +forceSnapshotSync += false\n/);
+    expect(results).toMatch(/snapshotSizeFactor += 0\.33\n +# TODO.*\n +forceSnapshotSync += false\n/);
     expect(summary).toContain("the ensemble can lose data");
   });
 });

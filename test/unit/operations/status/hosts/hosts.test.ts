@@ -167,7 +167,8 @@ test.each([
 ])(
   "the JVM arguments that the wrapper of %s %s adds aren't reported as drift",
   async (name, version, main, settings, heap) => {
-    const text = `${cluster.replace("os =", `versions { ${name} = ${version} }  $&`)}framework ${name} on m1 { ${settings} }\n`;
+    const user = name === "chronos" ? "chronos.user" : "mesos_user";
+    const text = `${cluster.replace("os =", `versions { ${name} = ${version} }  $&`)}framework ${name} on m1 { ${user} = root  ${settings} }\n`;
     const { folder, write, run } = await deployed(text);
     const conf = join(folder, `nodes/m1/etc/${name}/conf`);
     const options = readdirSync(conf).flatMap((file) => [`--${file}`, readFileSync(join(conf, file), "utf8").trim()]);
