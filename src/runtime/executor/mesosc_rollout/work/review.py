@@ -183,7 +183,7 @@ def event(cluster: Cluster, work: Work, *, is_review: bool) -> ReviewEvent:
         for number, entry in enumerate(work.entries, 1)
     ]
     approval = _approval(cluster, work.checkout, steps, work.consents)
-    for step, entry in zip(steps, work.entries):
+    for step, entry in zip(steps, work.entries, strict=True):
         step["details"] += entry.caveats
     cut_off = master_connections.cut_off(cluster, cluster.plan.masters.service)
     return ReviewEvent(
