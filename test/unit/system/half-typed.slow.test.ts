@@ -22,7 +22,7 @@ agents on s[1..2] { work_dir = "/srv/mesos"  attributes { rack = "\${node.name}"
 agents spare on spare { port = $port  isolation = [posix/cpu, posix/mem] }
 agents other on x[1..2] { hostname = same }
 agents last on y1 { bogus = 1 }
-framework marathon as web on m[1..2] { version = 1.4.13  http_port = 8081  jvm { version = 8 } }
+framework marathon as web on m[1..2] { mesos_user = root  version = 1.4.13  http_port = 8081  jvm { version = 8 } }
 `;
 const dependencies: Readonly<Record<string, readonly string[]>> = {
   "quorum-wrong": ["cluster c", "node m", "masters"],

@@ -148,7 +148,7 @@ describe("check --strict", () => {
     ['service { ExecStartPost = "/bin/systemctl --no-ask-password start x" }', 0, undefined],
     ['service { ExecStartPost = "/usr/bin/docker run -u nobody:nogroup x" }', 0, undefined],
     ['backup { to = /backup  after = "upload --credentials creds.json $1" }', 0, undefined],
-    ['service { ExecStartPost = "/usr/bin/fetch --secret backup-2" }', 0, "secret-suspected"],
+    ['service { ExecStartPost = "/usr/bin/fetch --secret backup-2" }', 0, "secret-exposed"],
     ['jvm { options = ["-Djavax.net.ssl.trustStorePassword=changeit"] }', 0, undefined],
     ['environment { DB_PASSWORD = "Plain-333" }', 1, "secret-in-source"],
   ])("with %s exits with %i", async (settings, exitCode, code) => {

@@ -16,7 +16,7 @@ node s[1..${agents}] at 10.0.1.[1..${agents}]
 ensemble main on m[1..3]
 masters on m[1..3] { zk = "zk://10.0.0.1:2181,10.0.0.2:2181,10.0.0.3:2181/\${path}"  credentials = [{ principal: "m", secret: secret("env:SECRET") }] }
 agents on s*
-framework marathon on m[1..3] { mesos_authentication_secret_file = secret("env:SECRET")  mesos_authentication_principal = "m"  mesos_authentication = true }
+framework marathon on m[1..3] { mesos_authentication_secret_file = secret("env:SECRET")  mesos_authentication_principal = "m"  mesos_authentication = true  mesos_user = root }
 `;
 export const cluster = clusterWith(2);
 export const environment = { ...process.env, SECRET: "never-tell", NO_COLOR: "1" };

@@ -99,13 +99,14 @@ print_owners() {
   each_data_dir print_data_dir_owner "$directories" "$directories"
 }
 
+# The daemon's user can replace a data directory with a symbolic link, so neither `stat` nor `chown -R` may follow one.
 print_data_dir_owner() {
-  stat -Lc '-R %u:%g %n' "$1" 2>/dev/null || true
+  stat -c '-R %u:%g %n' "$1" 2>/dev/null || true
 }
 
 # Takes a line of `print_owners`. The start guard has changed no owner behind a link that `enter_directory` doesn't follow.
 restore_owner() (
-  ! enter_directory "$3" || chown "$1" "$2" .
+  [ -L "$3" ] || ! enter_directory "$3" || chown "$1" "$2" .
 )
 
 # Replaces a file with the output of a command, which reads the previous contents: FILE COMMAND…

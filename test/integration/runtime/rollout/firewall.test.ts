@@ -300,7 +300,7 @@ echo invalid >>/etc/mesosc/a-firewall.nft; /etc/mesosc/a-firewall.sh load 2>/dev
     ],
     [
       "shares a host with another cluster's, which has a SysV script",
-      `run b deliver 'b 1'; try 10.0.0.20 2182; nft delete table inet mesosc-b; /etc/rc2.d/S??b-firewall start; try 10.0.0.9 2182
+      `run b deliver 'b 1'; try 10.0.0.20 2182; nft delete table inet mesosc-b; /etc/rc2.d/S??b-firewall start >/dev/null; try 10.0.0.9 2182
 run b remove_bundle bundle@b-firewall; find /etc -name '*b-firewall*'; state; nft list tables`,
       "passed dropped same table inet mesosc-a",
     ],

@@ -25,7 +25,8 @@ const heads = {
 type Blocks = Partial<Record<keyof typeof heads, string>>;
 
 function clusterWith(blocks: Blocks): string {
-  const bodies: Partial<Record<string, string>> = blocks;
+  const marathon = ["mesos_user = root", blocks.marathon ?? []].flat().join("  ");
+  const bodies: Partial<Record<string, string>> = { ...blocks, marathon };
   return Object.entries(heads)
     .map(([name, head]) => (bodies[name] === undefined ? head : `${head} { ${bodies[name]} }`))
     .join("\n");
