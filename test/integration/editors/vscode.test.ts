@@ -153,7 +153,7 @@ describe.skipIf(nodeHome === undefined)("VS Code", () => {
       await choose(page.getByRole("menuitem", { name: "Import a Running Cluster" }));
     });
     await until(page.getByRole("tab", { name: "cluster.mesos" }), () => press("Enter"));
-    await expectVisible(line("masters on m*"));
+    await expectVisible(line("firewall = none"));
     // The terminal with the report would hide lines that the other tests need.
     const hide = page.getByRole("button", { name: "Hide Panel" });
     await hide.click();

@@ -26,10 +26,11 @@ const acceptedCodes = [
 /** The settings that have no default. */
 const statements: Readonly<Record<string, string>> = {
   "zookeeper custom": "user = zookeeper",
-  chronos: 'zk_path = "/chronos"',
+  marathon: "mesos_user = nobody",
+  chronos: 'zk_path = "/chronos"  chronos.user = nobody',
   "mesos-dns": "resolvers = [10.0.0.53]",
-  m3s: 'MESOS_MASTER = "10.0.0.1:5050"  K3S_TOKEN = unset  DS_MYSQL_PASSWORD = unset',
-  "mesos-compose": 'MESOS_MASTER = "10.0.0.1:5050"',
+  m3s: 'MESOS_MASTER = "10.0.0.1:5050"  K3S_TOKEN = unset  DS_MYSQL_PASSWORD = unset  FRAMEWORK_USER = nobody',
+  "mesos-compose": 'MESOS_MASTER = "10.0.0.1:5050"  FRAMEWORK_USER = nobody',
 };
 
 /** The daemon's settings with its newest version, or undefined if the system lacks the packaging. */
