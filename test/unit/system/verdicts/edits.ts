@@ -118,7 +118,7 @@ export const listedEdits: readonly Edit[] = [
   replacing("a second ensemble is renamed", true, twoEnsembles, {
     "b on z* {": 'c on z* { dataDir = "/var/lib/zookeeper-b" ',
   }),
-  replacing("a restart outlasts a timeout", true, mesos.replace("m[1..2]", "m[1..2] { failover_timeout = 5s }"), {
+  replacing("a restart outlasts a timeout", true, mesos.replace("mesos_user", "failover_timeout = 5s  mesos_user"), {
     "main on m*": "main on m* { maxClientCnxns = 99 }",
   }),
   changeNamed("authentication: optional → none; roles: batch → any"),
