@@ -67,6 +67,12 @@ export function analysisOf(files: Files, given: Given = {}): Analysis {
   const texts = typeof files === "string" ? { "cluster.mesos": files } : files;
   const analysis = analyzeTexts(texts, given);
   if ((given.settings ?? defaultSettings).severities.get("os-assumed") !== "off") return analysis;
+  const stated = withTaskUsers(texts, analysis);
+  return stated === texts ? analysis : analyzeTexts(stated, given);
+}
+
+/** Writes `root` as the user of the tasks, wherever the analysis of these texts asks for one. */
+export function withTaskUsers(texts: Readonly<Record<string, string>>, analysis: Analysis): typeof texts {
   const edits = analysis.diagnostics.flatMap(({ code, fix, span }) => {
     const setting = code.code === "default-unsafe" ? /`(.* = root)`/.exec(fix?.title ?? "")?.[1] : undefined;
     const syntax = setting && analysis.cluster?.roles.find((role) => role.span === span)?.syntax;
@@ -76,12 +82,12 @@ export function analysisOf(files: Files, given: Given = {}): Analysis {
     const text = syntax.block === undefined ? ` { ${setting} }` : ` ${setting} `;
     return { span: { source: syntax.span.source, start: end, end }, text };
   });
-  if (edits.length === 0) return analysis;
+  if (edits.length === 0) return texts;
   const stated = [...applyFix({ title: "", edits })].map(([{ name }, text]) => [name, text] as const);
-  return analyzeTexts({ ...texts, ...Object.fromEntries(stated) }, given);
+  return { ...texts, ...Object.fromEntries(stated) };
 }
 
-function analyzeTexts(texts: Readonly<Record<string, string>>, given: Given): Analysis {
+export function analyzeTexts(texts: Readonly<Record<string, string>>, given: Given): Analysis {
   const found = Object.entries(texts).map(([name, text]): FoundFile => ({
     identity: name,
     source: { uri: name, name, text },

@@ -56,8 +56,12 @@ test("options from a JSON file and from variables without a common prefix, and n
     masters on m1 { zk = main/mesos }
 
     framework m3s on m1 {
+      # TODO: tasks run as root; set \`FRAMEWORK_USER = nobody\` if they need no privileges
+      FRAMEWORK_USER    = root
       MESOS_MASTER      = "leader.mesos:5050"
+      # TODO: the default password is public; change it, and set \`DS_MYSQL_PASSWORD\` to a secret
       DS_MYSQL_PASSWORD = unset
+      # TODO: the default token is public; rotate it, and set \`K3S_TOKEN\` to a secret
       K3S_TOKEN         = unset
     }
 

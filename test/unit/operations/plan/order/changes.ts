@@ -37,8 +37,8 @@ const defaults: Configuration = {
   main: { version: "3.8.4", packaging: "tarball" },
   masters: { version: "1.8.1" },
   agents: { version: "1.8.1" },
-  marathon: { version: "1.7.236" },
-  chronos: { version: "3.0.2", packaging: "tarball", zk_path: "/chronos" },
+  marathon: { version: "1.7.236", mesos_user: "root" },
+  chronos: { version: "3.0.2", packaging: "tarball", zk_path: "/chronos", "chronos.user": "root" },
 };
 
 export function clusterFile(configuration: Configuration): string {
