@@ -118,6 +118,17 @@ const secondEnsemble = `ensemble kafka on z* {
 }
 `;
 
+const nestedLogs = { baseline: clusterFile({ settings: 'user = zookeeper  log_dir = "/var/lib/zookeeper/logs"' }) };
+
+scenario("a server's user replaces its log directory with a link", nestedLogs, async (run) => {
+  const { z1 } = run.hosts;
+  const asUser = "cd /var/lib/zookeeper && mv logs logs.old && ln -s /etc/canary.d logs && pkill java";
+  await shell(z1, 'mkdir -m 755 /etc/canary.d && runuser -u zookeeper -- sh -c "$1"', asUser);
+  await waitFor("the guard's message", async () => (await z1.journal("zookeeper")).includes("doesn't follow"));
+  await untilServing(run, run.servers);
+  assert.equal(await shell(z1, "stat -c '%U %a' /etc/canary.d"), "root 755");
+});
+
 scenario("an ensemble that is declared above a running one doesn't get its data", {}, async (run) => {
   const before = await pids(run.servers);
   const refusal = await run.checkout.rollOut(clusterFile().replace("ensemble main", `${secondEnsemble}$&`));

@@ -5,8 +5,8 @@ import { scaledSeconds } from "../helpers/timeouts.ts";
 import { leaderOf } from "../e2e/boot/zookeeper.ts";
 import { assertFailed, assertFinishes, assertNoOutage, assertUntouched, untilServing } from "./harness/assertions.ts";
 import { brokenChange, harmlessChange, ignorePreflight } from "./harness/cluster-files.ts";
-import { defaultTimeout } from "./harness/driver.ts";
-import { firstToStop, pids, shell } from "./harness/hosts.ts";
+import { defaultTimeout, playbook } from "./harness/driver.ts";
+import { firstToStop, pids, shell, waitFor } from "./harness/hosts.ts";
 import { scenario } from "./harness/scenario.ts";
 
 const endSshSessions = `sshd=$(systemctl show -P MainPID ssh-of-the-test)
@@ -21,6 +21,21 @@ scenario("an SSH session ends during a broken change", {}, async (run) => {
   await assertUntouched(others, before);
   await assertFinishes(run, harmlessChange);
   assertNoOutage(run);
+});
+
+scenario("Ansible doesn't retry a restart whose SSH session has ended", {}, async (run) => {
+  const { z1 } = run.hosts;
+  const starts = async (): Promise<number> =>
+    Number(await shell(z1, "journalctl -u zookeeper -o cat | grep -c '^Starting zookeeper' || true"));
+  const before = await starts();
+  const job = run.checkout.run(
+    `export ANSIBLE_SSH_RETRIES=3; ${playbook.rollOut("--set restart=zookeeper --node z1")}`,
+  );
+  await waitFor("the restart", async () => (await starts()) > before);
+  await shell(z1, endSshSessions);
+  assertFailed(await job);
+  await untilServing(run, run.servers);
+  assert.equal(await starts(), before + 1);
 });
 
 scenario("a follower dies before its turn", {}, async (run) => {
