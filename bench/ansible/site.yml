@@ -25,7 +25,7 @@
       loop: "{{ services | map(attribute='files') | flatten }}"
 
     - name: Write files with a single value
-      ansible.builtin.copy: { content: "{{ item.value }}\n", dest: "{{ root }}/{{ item.dest }}", mode: "0644" }
+      ansible.builtin.copy: { content: "{{ item.value ~ '\n' }}", dest: "{{ root }}/{{ item.dest }}", mode: "0644" }
       loop: "{{ services | map(attribute='options') | flatten }}"
 
     - name: Render guard scripts
