@@ -287,7 +287,7 @@ describe.skipIf(nodeHome === undefined)("VS Code", () => {
       .toBe(`cluster zk { os = debian13  firewall = nftables }
 node zk[1..3] at 10.0.0.[1..3]
 node m[1..3] at 10.0.1.[1..3]
-ensemble main on zk* { packaging = tarball  version = 3.9.7  service { open_files = 4096  MemoryMax = 8GB } }
+ensemble main on zk* { packaging = tarball  version = 3.9.7 service { open_files = 4096  MemoryMax = 8GB } }
 masters on m*
 client app at 10.30.0.0/24 { zk = main/app }
 client operators at 10.9.0.0/24 { uses = [main, masters] }`);
@@ -296,7 +296,7 @@ client operators at 10.9.0.0/24 { uses = [main, masters] }`);
 
   it("shows the files of a role, and where each line came from", async () => {
     await openCluster("files.mesos");
-    await until(item("quorum"), () => page.getByText("3 nodes, 10 files each").click());
+    await until(item("quorum"), () => page.getByText("3 nodes, 10 files each").last().click());
     await until(page.getByText("a majority of 3 masters"), () => item("quorum").click());
     // The cursor is in the file.
     await until(page.getByRole("tab", { name: "files.mesos" }).nth(1), () => press("F12"));
