@@ -298,7 +298,8 @@ describe("layers", () => {
   });
 
   test("nothing between parsing and writing uses the clock, the environment or the console", () => {
-    const forbidden = /\b(process\.(?!getBuiltinModule)|console\.|Date\.now|new Date\b|Math\.random|performance\.)/;
+    const forbidden =
+      /\b(process\.(?!getBuiltinModule\("node:crypto"\))|console\.|Date\.now|new Date\b|Math\.random|performance\.)/;
     const pure = files.filter(
       (file) =>
         !/^src\/\w+\/(git\.ts|emit|hosts\/stores|certs|output|ssh|rollout|restore|cli|lsp|workspace\/real-disk|library\/api)/.test(
