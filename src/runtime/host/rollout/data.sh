@@ -132,7 +132,7 @@ print_user() {
   printf '%s\n' "${user-}"
 }
 
-# Leaves a link alone, because the start guard takes over the data behind one.
+# Leaves a link alone. The start guard takes over the data behind it if only root could have made the link.
 chown_data_dir() (
   [ -d "$2" ] && [ ! -L "$2" ] || return 0
   enter_to_give "$(id -u -- "$user")" "$2" && chown -R -- "$user:$(id -g -- "$user")" .

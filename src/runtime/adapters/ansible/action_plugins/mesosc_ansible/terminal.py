@@ -9,7 +9,7 @@ from contextlib import suppress
 from ansible.utils.display import Display
 
 STANDARD_ERROR = os.dup(2)
-"""After Ctrl-C, Ansible no longer prints the messages of its workers, which have no output of their own."""
+"""Ansible's workers have no output of their own, and Ansible discards their messages after Ctrl-C."""
 REPEATED_SIGNAL_SECONDS = 1
 """One Ctrl-C can arrive from the terminal, and again from Ansible."""
 
