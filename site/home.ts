@@ -16,7 +16,7 @@ client kafka at 10.30.0.0/24`;
 export async function home(): Promise<Page> {
   const options = daemons.reduce((sum, daemon) => sum + daemon.options.size, 0);
   const versions = new Map(daemons.map(({ program, releases: all }) => [program, all.length]));
-  const count = [...versions.values()].reduce((sum, each) => sum + each, 0);
+  const count = versions.values().reduce((sum, each) => sum + each, 0);
   const summary =
     "mesosc checks one short file, and generates each host's configuration, with systemd units, upstart jobs or SysV init scripts.";
   return {

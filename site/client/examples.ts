@@ -16,7 +16,7 @@ export async function startExamples(menu: HTMLSelectElement, open: (state: State
   let kept = 0;
 
   function optionFor(files: State["files"]): HTMLOptionElement | undefined {
-    return [...states.keys()].find((option) => JSON.stringify(states.get(option)?.files) === JSON.stringify(files));
+    return states.keys().find((option) => JSON.stringify(states.get(option)?.files) === JSON.stringify(files));
   }
 
   menu.addEventListener("change", () => {

@@ -174,7 +174,7 @@ export function suggestSystem(
 /** Whether the version has every option that the user has set for the member. */
 function keepsOptions(member: Member, version: Version): boolean {
   const memberAtVersion = withRelease(member, version);
-  return [...member.settings.values()].every(({ keySpan, option }) => {
+  return member.settings.values().every(({ keySpan, option }) => {
     const isSetByUser = keySpan !== undefined;
     return !isSetByUser || optionOf(memberAtVersion, option.name) !== undefined;
   });

@@ -8,7 +8,7 @@ export function summarize(pairing: NodePairing): readonly string[] {
   const { removed, added, kept } = pairing;
   const before = [...removed, ...kept.map((node) => node.before)];
   const after = [...added, ...kept.map((node) => node.after)];
-  const lacksFacts = before.some(({ services }) => [...services.values()].some(hasOnlyVersion));
+  const lacksFacts = before.some(({ services }) => services.values().some(hasOnlyVersion));
   return [
     ...(lacksFacts ? ["added the roles and clients, which snapshots of mesosc 0.11 and earlier don't have"] : []),
     ...describeNodes("removed", removed),

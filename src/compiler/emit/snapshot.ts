@@ -79,7 +79,8 @@ function printEntries(cluster: string, all: readonly Entry[]): string {
   const lines = [
     `${title}${cluster}`,
     "",
-    ...[...groupBy(rows, (row) => row.length).values()]
+    ...groupBy(rows, (row) => row.length)
+      .values()
       .flatMap(collapseRanges)
       .map((row) => `node ${row.join(" at ")}`),
     ...blocks.flatMap((block, index) => [

@@ -244,7 +244,7 @@ function validateRemaining(
 ): void {
   const { targets, resolver, report } = context;
   // The nodes of one declaration, such as `m[1..3]`, share a block.
-  const nodeBlocks = new Set([...nodes.drafts.values()].map(({ block }) => block));
+  const nodeBlocks = new Set(nodes.drafts.values().map(({ block }) => block));
   for (const block of [context.cluster.block, ...nodeBlocks]) {
     checkVersions(block, targets, resolver, report);
     // This skips the values for which a role has already reported an error, so it must follow the roles.

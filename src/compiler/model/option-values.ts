@@ -49,7 +49,7 @@ export function isInvalid({ invalidOptions }: Member, { name }: OptionFacts): bo
 export function isSet(member: Member, facts: OptionFacts): boolean | undefined {
   if (isInvalid(member, facts)) return true;
   const setting = facts.name.endsWith(".N")
-    ? [...member.settings.values()].find(({ option }) => option.facts === facts)
+    ? member.settings.values().find(({ option }) => option.facts === facts)
     : settingOf(member, facts.name);
   // Some values are written by leaving the option out, such as `clientPort = 0`, so the daemon never gets them.
   if (setting !== undefined) return isPassed(setting);

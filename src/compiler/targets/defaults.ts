@@ -5,7 +5,7 @@ import type { DaemonTarget, Platform, SyncDefect, Targets } from "./target.ts";
 /** The platform that is assumed for nodes without an operating system. */
 export function defaultPlatform(platforms: Targets["platforms"]): Platform {
   const [first] = platforms.values();
-  const platform = [...platforms.values()].find(({ isUsual }) => isUsual) ?? first;
+  const platform = platforms.values().find(({ isUsual }) => isUsual) ?? first;
   if (platform === undefined) throw new Error("no target describes a platform");
   return platform;
 }

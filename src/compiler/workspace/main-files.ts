@@ -14,7 +14,7 @@ export function findMainFiles(
   const included = new Set([...reachable].flatMap(([main, reached]) => [...reached].filter((file) => file !== main)));
   for (const base of files.flatMap((file) => baseOf(file, findFor(file)) ?? [])) included.delete(base.identity);
   const mainFiles = new Map([...reachable].filter(([main]) => !included.has(main)));
-  const covered = new Set([...mainFiles.values()].flatMap((reached) => [...reached]));
+  const covered = new Set(mainFiles.values().flatMap((reached) => reached));
   // In an include cycle every file is included: the one that declares the cluster is the main file.
   const declaresCluster = ({ source }: FoundFile): number => Number(/^[ \t]*cluster\s/m.test(source.text));
   for (const { identity } of [...files].sort((left, right) => declaresCluster(right) - declaresCluster(left))) {

@@ -235,7 +235,7 @@ export class CertificateDirectory {
     if (missing.length > 0) writeOwn(this.root, IGNORE, [...lines, ...missing, ""].join("\n"));
     // If keys are in secrets/certs, or are about to be written there, secrets/.gitignore has to cover them too.
     const certs = dirname(this.keyRoot);
-    if (this.keyRoot !== this.root && (pathExists(this.keyRoot) || [...this.changes.keys()].some(isPrivate)))
+    if (this.keyRoot !== this.root && (pathExists(this.keyRoot) || this.changes.keys().some(isPrivate)))
       prepareSecretsDirectory(dirname(certs), [basename(certs)]);
   }
 }

@@ -97,7 +97,7 @@ async function unquoted(
   values: SecretValues,
   reproduces: (values: SecretValues) => Promise<boolean>,
 ): Promise<SecretValues | undefined> {
-  if ([...values.values()].every((value) => /^[\w+/=.-]+$/.test(value))) return values;
+  if (values.values().every((value) => /^[\w+/=.-]+$/.test(value))) return values;
   const tried = new Set<string>();
   // A secret in a shell's script is quoted twice: for that shell, and for its file.
   for (const inner of decoders) {

@@ -65,7 +65,7 @@ export function aclsOf(ensemble: Ensemble, cluster: Cluster, superusers: readonl
   }
   if (protect.length + clientCommands.length === 0) return { commands: [], clientCommands, limits };
   // The ACL of a parent controls who can create and delete its children, so all paths must exist before it becomes read-only.
-  const paths = [...new Set([...subtrees.keys()].flatMap(prefixesOf))];
+  const paths = [...new Set(subtrees.keys().flatMap(prefixesOf))];
   const parents = [...paths.filter((path) => !subtrees.has(path)), "/"];
   const atRoot = fullAccess(owners.filter(({ path }) => path === ""));
   const commands = [

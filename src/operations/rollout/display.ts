@@ -95,7 +95,7 @@ export class TextDisplay implements Display {
     const isOutcome = state === "done" || state === "failed";
     if (isOutcome) this.#running.delete(key);
     if (state === "started") {
-      const isAnnounced = [...this.#running.values()].some((each) => each.event.step === step);
+      const isAnnounced = this.#running.values().some((each) => each.event.step === step);
       this.#running.set(key, { event, since: Date.now() });
       if (isAnnounced || phase === "verify") return;
     }

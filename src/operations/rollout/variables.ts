@@ -62,7 +62,7 @@ export function inventoryVariables({ root, shown }: OutputLocation): InventoryVa
     }
     if (used.length > 0) notes.push(`using ${used.join(", ")} from ${file}`);
   }
-  const variables = Object.fromEntries([...values.values()].flatMap((each) => Object.entries(each)));
+  const variables = Object.fromEntries(values.values().flatMap((each) => Object.entries(each)));
   return { variables, notes, ignored };
 }
 

@@ -165,7 +165,7 @@ function wordsIn(text: string): readonly string[] {
 /** `MESOS_WORK_DIR` is the option `work_dir`. */
 const optionOfVariable = memoizeByText((target: DaemonTarget, name): string | undefined => {
   const { environmentPrefix, freeVariables, options } = target;
-  const known = [...options.values()].find(({ environment }) => environment === name);
+  const known = options.values().find(({ environment }) => environment === name);
   if (known !== undefined) return known.name;
   if (environmentPrefix === undefined || !name.startsWith(environmentPrefix)) return undefined;
   // A free variable has the prefix, but isn't an option: `MESOS_NATIVE_*`.
@@ -174,5 +174,5 @@ const optionOfVariable = memoizeByText((target: DaemonTarget, name): string | un
   );
   if (isFree) return undefined;
   const option = name.slice(environmentPrefix.length).toLowerCase();
-  return [...options.keys()].find((each) => each.toLowerCase() === option) ?? option;
+  return options.keys().find((each) => each.toLowerCase() === option) ?? option;
 });

@@ -167,5 +167,5 @@ function unconsumedNames(path: string, { layoutMatch, service, hostFiles, names,
  */
 export function namesSetIn(text: string): readonly string[] {
   const lines = text.matchAll(/^[ \t]*(?:export[ \t]+)?([A-Za-z_][\w.-]*)[ \t]*\+?=/gm);
-  return [...new Set([...lines].map(([, name = ""]) => name))];
+  return [...new Set(lines.map(([, name = ""]) => name))];
 }

@@ -107,7 +107,7 @@ function readProperties(content: Traced, path: string, daemon: DaemonDraft): voi
 function readJson(content: Traced, fileFacts: FileFacts, path: string, daemon: DaemonDraft): void {
   const { target } = daemon.layoutMatch;
   // Go matches JSON keys case-insensitively, so `httpport` sets `httpPort`.
-  const known = new Map([...target.options.keys()].map((name) => [name.toLowerCase(), name]));
+  const known = new Map(target.options.keys().map((name) => [name.toLowerCase(), name]));
   // A custom target can use this reader for YAML too. The template that writes such a file shows where its values are.
   const members = content.text.trimStart().startsWith("{")
     ? membersOf(content)

@@ -63,7 +63,7 @@ export function buildVersionMatrix(
   const sameFamily = usable.filter(({ family }) => family === usable.at(-1)?.family);
   const systems = known === undefined ? [usable.at(-1), sameFamily[0]].flatMap((each) => each?.name ?? []) : [known];
   // Each combination costs a whole analysis, so the lists are paired by index: newest with newest, and oldest with oldest.
-  const count = Math.max(systems.length, ...[...choices.values()].map(({ length }) => length));
+  const count = Math.max(systems.length, ...choices.values().map(({ length }) => length));
   const all = Array.from({ length: count }, (_, index) => ({
     platform: systems[index] ?? systems[0] ?? "",
     versions: new Map(

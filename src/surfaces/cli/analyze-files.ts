@@ -35,7 +35,7 @@ export async function analyzeFiles(
   const analyses = await Promise.all(files.map((file) => analyzeOnDisk({ ...request, file })));
   validateVersionOverrides(versions, analyses, cli);
   const lets = new Set(analyses.flatMap((analysis) => analysis.lets));
-  const unknown = [...definitions.keys()].find((name) => !lets.has(name));
+  const unknown = definitions.keys().find((name) => !lets.has(name));
   if (unknown === undefined) return analyses;
   // An error may have hidden the declaration.
   for (const analysis of analyses) if (analysis.checked === undefined) printDiagnostics(cli, analysis);

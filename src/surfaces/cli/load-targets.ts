@@ -29,7 +29,7 @@ export async function clientNamed(
   advice?: string,
 ): Promise<ClientFacts> {
   const { clients } = await loadTargets(flags, cli);
-  const client = clients.get(name) ?? [...clients.values()].find(({ aliases }) => aliases?.includes(name));
+  const client = clients.get(name) ?? clients.values().find(({ aliases }) => aliases?.includes(name));
   if (client !== undefined) return client;
   const names = [...new Set([...declared, ...clients.keys()])];
   const list = `use one of ${names.join(", ")}`;

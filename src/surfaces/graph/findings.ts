@@ -81,7 +81,7 @@ function namedNodes({ data }: Diagnostic, { nodes }: Cluster): ReadonlySet<Node>
 
 /** The source spans of a member's selector and settings. */
 function spansOf({ span, settings }: Member): readonly Span[] {
-  return [span, ...[...settings.values()].flatMap(({ keySpan, valueSpan }) => [keySpan ?? span, valueSpan ?? span])];
+  return [span, ...settings.values().flatMap(({ keySpan, valueSpan }) => [keySpan ?? span, valueSpan ?? span])];
 }
 
 function overlap(one: Span, other: Span): boolean {

@@ -135,7 +135,7 @@ export function variablesOf(analysis: Analysis, active: ActiveDaemon) {
   const layout = member === undefined ? undefined : layoutOf(member);
   const reserved = new Set(layout?.reservedVariables?.map(({ name }) => name));
   return target.variables.flatMap(({ known, program }) => {
-    const owner = [...analysis.targets.daemons.values()].find((each) => each.program === program);
+    const owner = analysis.targets.daemons.values().find((each) => each.program === program);
     const inUse = target.program === program || owner === undefined ? version : versionFor(analysis, owner);
     return [...known.values()].flatMap((facts) => {
       const option = reserved.has(facts.name) ? undefined : optionIn(facts, inUse);

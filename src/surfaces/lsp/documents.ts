@@ -22,7 +22,7 @@ export function createDocuments(disk: Disk, folder: string) {
   const documents = new Map<string, OpenDocument>();
   return {
     all: (): readonly OpenDocument[] => [...documents.values()],
-    get: (identity: string) => [...documents.values()].find((document) => document.identity === identity),
+    get: (identity: string) => documents.values().find((document) => document.identity === identity),
     withUri: (uri: string) => documents.get(uri),
     open: (uri: string, version: number, text: string): void =>
       void documents.set(uri, { uri, version, text, identity: identityOfUri(uri, disk, folder) }),

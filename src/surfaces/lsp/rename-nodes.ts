@@ -73,5 +73,5 @@ function pairs(before: string, after: string): readonly (readonly [string, strin
 function selectsAny(term: string, names: ReadonlyMap<string, string>): boolean {
   const parts = namesIn(term);
   if (!isGlob(term)) return parts.some((name) => names.has(name));
-  return parts.map(compileGlob).some((glob) => [...names.keys()].some((name) => glob(name)));
+  return parts.map(compileGlob).some((glob) => names.keys().some((name) => glob(name)));
 }

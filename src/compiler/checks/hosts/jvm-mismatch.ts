@@ -54,7 +54,7 @@ function findProblem(written: WrittenProperty, member: Member, cluster: Cluster)
 
 function needsIPv6({ role, node, settings }: Member): Problem | undefined {
   const peers = role.kind === "ensemble" ? role.servers.map(({ host }) => host) : [];
-  const address = [node.address?.text ?? "", ...peers, ...[...settings.values()].flatMap(hostsIn)].find(isIPv6);
+  const address = [node.address?.text ?? "", ...peers, ...settings.values().flatMap(hostsIn)].find(isIPv6);
   if (address === undefined) return undefined;
   return {
     message: `disables IPv6, which the address ${address} requires`,

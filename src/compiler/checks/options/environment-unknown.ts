@@ -215,7 +215,7 @@ function problemWith(
 ) {
   const facts = known.get(name);
   if (facts === undefined) {
-    const documented = [...known.values()].find(({ documentedAs }) => documentedAs === name)?.name;
+    const documented = known.values().find(({ documentedAs }) => documentedAs === name)?.name;
     const meant = documented ?? nearest(name, known.keys());
     return { meant, label: didYouMean(meant, "unknown variable") };
   }

@@ -54,9 +54,9 @@ function causeOf({ property, value }: WrittenProperty, member: Member): Cause | 
   // A setting for the same option overrides the property, unless the generated files omit it (`isPassed`). Usually, the
   // property then isn't among the `writtenProperties`, and setting-ineffective.ts reports it. This finds the remaining
   // settings, whose value is a secret or a generated file.
-  const other = [...member.settings.values()].find(
-    (each) => each.option.name === key || each.option.facts.systemProperty === property,
-  );
+  const other = member.settings
+    .values()
+    .find((each) => each.option.name === key || each.option.facts.systemProperty === property);
   if (other !== undefined && isPassed(other))
     return {
       // In a daemon's own files, such as a zoo.cfg, the setting is the user's.

@@ -60,6 +60,6 @@ export function numbersInNames(servers: readonly EnsembleServer[]): ReadonlyMap<
       return [name, idKey === undefined ? numberInName(name) : id];
     }),
   );
-  const valid = new Set([...ids.values()].filter((id) => id >= 1 && id <= 255));
+  const valid = new Set(ids.values().filter((id) => id >= 1 && id <= 255));
   return valid.size === servers.length ? ids : new Map();
 }

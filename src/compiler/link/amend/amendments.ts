@@ -211,11 +211,7 @@ function findTargets(
     malformed(change, selected.length > 0) ??
     (targets.length > 0 || fromData.length > 0
       ? mismatch(change, targets.map(latest), names)
-      : notFound(
-          change,
-          named,
-          [...new Set([...byName.values()].flatMap((all) => [...all]))].filter(isInherited).map(latest),
-        ));
+      : notFound(change, named, [...new Set(byName.values().flatMap((all) => all))].filter(isInherited).map(latest)));
   if (problem === undefined) return targets;
   const related = named.slice(0, 3).map((history) => ({
     span: headOf(latest(history)),

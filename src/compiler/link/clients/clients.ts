@@ -47,7 +47,7 @@ export function linkClients(context: ClientContext): LinkedClients {
 
 /** Looks up a product by its name or an alias. */
 export function findProduct(name: string, { clients }: Pick<Targets, "clients">): ClientFacts | undefined {
-  return clients.get(name) ?? [...clients.values()].find(({ aliases }) => aliases?.includes(name));
+  return clients.get(name) ?? clients.values().find(({ aliases }) => aliases?.includes(name));
 }
 
 function linkClient(syntax: ClientSyntax, totals: AddressTotals, context: ClientContext): Client | undefined {
@@ -150,7 +150,7 @@ function checkWithoutSession(
 ): void {
   const { ensembles, roles, report } = context;
   // An unknown key is already reported, and may be meant as `zk` or `uses`.
-  if ([...settings.keys()].some((key) => !clientOptions.has(key))) return;
+  if (settings.keys().some((key) => !clientOptions.has(key))) return;
   const name = (syntax.name ?? target).text;
   const [ensemble = "main"] = ensembles.keys();
   const owner: Owner = { kind: "client", name };

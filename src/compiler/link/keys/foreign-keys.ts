@@ -82,7 +82,7 @@ function hasProperty({ name, template }: ClientFacts, key: string): boolean {
   const outline = (property: string): string => property.replace(/\..*\./, "..");
   const properties = template.join("\n").matchAll(/^(\w[\w.]*)=|<name>([\w.]+)<|<(\w+_\w+)>\{\{/gm);
   return (
-    key.startsWith(`${name}.`) || [...properties].some((match) => outline(match.slice(1).join("")) === outline(key))
+    key.startsWith(`${name}.`) || properties.some((match) => outline(match.slice(1).join("")) === outline(key))
   );
 }
 

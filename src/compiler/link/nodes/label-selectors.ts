@@ -48,7 +48,7 @@ export function createLabelSelectors(nodes: Nodes, context: NodeContext): LabelS
   };
   let keys: readonly string[] | undefined;
   const allKeys = (): readonly string[] =>
-    (keys ??= [...new Set([...nodes.drafts.values()].flatMap(({ node }) => [...node.settings.keys()]))].sort());
+    (keys ??= [...new Set(nodes.drafts.values().flatMap(({ node }) => node.settings.keys()))].sort());
   const termFor = (value: string): string | undefined => {
     const hasValue = ({ text, items }: NodeSetting): boolean => items?.includes(value) ?? text === value;
     for (const { node } of nodes.drafts.values())

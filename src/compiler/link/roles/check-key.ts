@@ -36,7 +36,7 @@ export function diagnoseUnknown(entry: WrittenKey, version: Version, context: Ro
   }
   const absence = absenceOf(key, target.options.values(), target.releases, version);
   if (absence !== undefined) return diagnoseAbsent(entry, absence, daemon, version, context);
-  const documented = [...target.options.values()].find(({ documentedAs }) => documentedAs === key)?.name;
+  const documented = target.options.values().find(({ documentedAs }) => documentedAs === key)?.name;
   if (documented !== undefined && has(documented)) return unknown(documented, undefined, renameFix(entry, documented));
   const builtIn = languageNames(target.role).filter((name) => name !== key);
   const usable = [...optionNamesIn(target, version), ...builtIn];

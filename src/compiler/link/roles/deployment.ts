@@ -130,7 +130,7 @@ function explicitValue(
     // An entry in `versions { mesos = … }` names its daemon, so it isn't meant for any other.
     const isForAll = (level === "node" || level === "cluster") && entry.area !== "versions";
     const isSupportedBy = (daemon: DaemonTarget): boolean => supports?.(daemon, found?.value ?? "") === true;
-    if (isForAll && !isSupportedBy(target) && [...context.targets.daemons.values()].some(isSupportedBy)) continue;
+    if (isForAll && !isSupportedBy(target) && context.targets.daemons.values().some(isSupportedBy)) continue;
     // This lets overridden.ts report an outer value that no service uses.
     recordPrecedence(entries.slice(index), context.precedence);
     return found && { ...found, level };

@@ -29,7 +29,7 @@ export function reportOverridden({ precedence, resolver, report }: LinkContext):
 
     const isVersion = entry.area === "versions" || entry.key === "version";
     // At the end of a staged upgrade, node blocks or `on` blocks cover all nodes.
-    const isEvident = isVersion && [...used.values()].every((level) => level === "role");
+    const isEvident = isVersion && used.values().every((level) => level === "role");
     const others = winners.length === 1 ? "the other setting" : "the other settings";
     const words = {
       message: `\`${entry.key} = ${text}\` has no effect, because it is overridden everywhere with ${[...new Set(texts)].map((each) => `\`${each}\``).join(" or ")}`,

@@ -84,10 +84,7 @@ export function languageOption(name: string): Option {
 export type BuiltInSection = "service" | "jvm" | "kerberos" | "backup" | "software" | "certificates" | "ssh";
 
 export const sectionOptions: Readonly<Record<BuiltInSection, ReadonlyMap<string, Option>>> = {
-  service: asOptions([
-    ...(language.service as readonly OptionFacts[]),
-    ...[...directives.values()].map(directiveOption),
-  ]),
+  service: asOptions([...(language.service as readonly OptionFacts[]), ...directives.values().map(directiveOption)]),
   kerberos: asOptions(language.kerberos as readonly OptionFacts[]),
   jvm: asOptions(language.jvm as readonly OptionFacts[]),
   certificates: asOptions(language.certificates as readonly OptionFacts[]),

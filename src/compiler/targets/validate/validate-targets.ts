@@ -39,7 +39,7 @@ type ExistingInit = Pick<InitTarget, "flavours" | "templates">;
 
 export function existingTargets({ daemons, inits, variables }: Targets, shapes: readonly Source[]): ExistingTargets {
   return {
-    daemons: new Set([...daemons.values()].flatMap(({ name, role }) => (role === "framework" ? [] : [name]))),
+    daemons: new Set(daemons.values().flatMap(({ name, role }) => (role === "framework" ? [] : [name]))),
     inits,
     variables: new Set(variables.keys()),
     shapes: new Set(shapes.flatMap(({ text }) => Object.keys(JSON.parse(text) as object))),

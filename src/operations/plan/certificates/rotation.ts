@@ -124,9 +124,9 @@ function planDomain(
 /** Whether CAs with different keys have the same subject. */
 function sharesName(truststore: PemFile, pem: PemReader | undefined): boolean {
   const bySubject = groupBy(pem?.read(truststore).certificates ?? [], ({ subject }) => subject);
-  return [...bySubject.values()].some(([first, ...others]) =>
-    others.some(({ publicKey }) => !publicKey.equals(first.publicKey)),
-  );
+  return bySubject
+    .values()
+    .some(([first, ...others]) => others.some(({ publicKey }) => !publicKey.equals(first.publicKey)));
 }
 
 /** False if either list is unknown. */

@@ -60,7 +60,7 @@ function isOrdinarySetting({ kind, name }: Change, member: Member): boolean {
  */
 export function sourceSetting({ role, settings }: Member, name: string): Setting | undefined {
   if (!role.target.options.has(name)) return undefined;
-  return [...settings.values()].find(({ option }) => option.facts.systemProperty === name);
+  return settings.values().find(({ option }) => option.facts.systemProperty === name);
 }
 
 /** One sentence for each reason why values weren't compared. */

@@ -10,7 +10,7 @@ import type { Step } from "../steps/step.ts";
 /** Splits the change of each moved server into a removal and an addition. */
 export function withMovedServers(changes: readonly PlannedChange[], hostName: HostName): readonly PlannedChange[] {
   const groups = groupBy(changes, ({ service }) => groupOf(service));
-  const moved = new Set([...groups.values()].flatMap((groupChanges) => fromOtherEnsembles(groupChanges, hostName)));
+  const moved = new Set(groups.values().flatMap((groupChanges) => fromOtherEnsembles(groupChanges, hostName)));
   return changes.flatMap((change): readonly PlannedChange[] => {
     const { previous, service } = change;
     if (previous === undefined || !moved.has(change)) return [change];

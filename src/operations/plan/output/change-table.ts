@@ -26,7 +26,7 @@ export function changeTable(changes: readonly PlannedChange[]): readonly Row[] {
     const equal = groupBy(similar, (change) => describeChanges(change).join("\n"));
     const allDiffer = similar.length > fewNodes && equal.size === similar.length;
     if (allDiffer) rows.push(rowWithExample(similar));
-    else rows.push(...[...equal.values()].map(rowOf));
+    else rows.push(...equal.values().map(rowOf));
   }
   return rows;
 }

@@ -107,7 +107,7 @@ export function strategyFor(
 function stagesOf(rotation: Rotation, phases: readonly Phase[]): readonly RotationStage[] {
   const names = phases.flatMap((phase) => phase.rotation?.name ?? []);
   const isEmpty = ({ settings }: RotationPhase): boolean =>
-    [...settings.values()].every((nodeSettings) => nodeSettings.length === 0);
+    settings.values().every((nodeSettings) => nodeSettings.length === 0);
   const final = names.length === 0 ? rotation.phases.find(isEmpty) : rotation.phases.findLast(isEmpty);
   return [...names, final?.name ?? "drop-old-ca"];
 }

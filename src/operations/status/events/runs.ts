@@ -14,7 +14,7 @@ type Reports = ReadonlyMap<string, HostReport>;
 
 /** Oldest first. Only some hosts may have recorded the end of a run. */
 export function historyIn(reports: Reports, cluster: string): readonly HistoryEntry[] {
-  const lines = new Set([...reports.values()].flatMap((report) => report.after("history")));
+  const lines = new Set(reports.values().flatMap((report) => report.after("history")));
   const runs = new Map<string, HistoryEntry>();
   for (const line of lines) {
     const [, owner, maintenance, id = "", result = "", json = ""] =
@@ -64,7 +64,7 @@ const idleSeconds = 120;
 export function disruptionsIn(reports: Reports, history: readonly HistoryEntry[]): readonly Disruption[] {
   const startOf = ({ run }: HistoryEntry): number => Date.parse(run.time) / 1000;
   const renewals = locksIn(reports).map(({ renewed }) => renewed);
-  const isBusy = [...reports.values()].some((report) => report.after("busy").length > 0);
+  const isBusy = reports.values().some((report) => report.after("busy").length > 0);
   const idleSince = isBusy || renewals.length === 0 ? Infinity : Math.max(...renewals) + idleSeconds;
   const endOf = (entry: HistoryEntry): number => {
     const next = history[history.indexOf(entry) + 1];

@@ -156,7 +156,7 @@ function certificateOf(member: Member): Text | undefined {
   const hasKey = (setting: Setting): boolean =>
     ifKnown(() => matches(passedText(setting), /-----BEGIN [A-Z ]*PRIVATE KEY-----/)) ??
     keyOptions.includes(setting.option.name);
-  const setting = [...member.settings.values()].find(hasKey);
+  const setting = member.settings.values().find(hasKey);
   return setting === undefined ? undefined : passedText(setting);
 }
 

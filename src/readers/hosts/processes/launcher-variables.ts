@@ -80,7 +80,7 @@ function ownClassPath(
   if (value === undefined || passed === undefined) return undefined;
   // Java ignores the variable if it has the argument.
   if (passed !== value) return value.split(":").every((entry) => passed.includes(entry)) ? value : "";
-  const directories = new Set([...options.values()].map(({ file }) => normalize(`${file}/..`)));
+  const directories = new Set(options.values().map(({ file }) => normalize(`${file}/..`)));
   const isComputed = (entry: string): boolean =>
     entry === "" ||
     entry.includes("/bin/../") ||

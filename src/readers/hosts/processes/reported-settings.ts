@@ -80,7 +80,7 @@ function* differingSettings({ options }: ConfiguredDaemon, reported: Settings): 
 
 /** The members are reported from version 3.5 on, and only in response to `conf`. */
 function* differingServers({ options }: ConfiguredDaemon, reported: Settings): Iterable<Difference> {
-  if (![...reported.keys()].some(hasServerId)) return;
+  if (!reported.keys().some(hasServerId)) return;
   for (const name of new Set([...reported.keys(), ...options.keys()].filter(hasServerId))) {
     const running = reported.get(name);
     const configured = options.get(name)?.text;

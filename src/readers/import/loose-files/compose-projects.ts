@@ -165,7 +165,7 @@ const maxBases = 20;
 function isFragment(resolved: ResolvedProject): boolean {
   const hasTag = ({ fields }: ServiceLayer): boolean =>
     Object.values(fields).some((value) => value instanceof Replacement);
-  const replaces = [...resolved.project.services.values()].some(([first]) => first !== undefined && hasTag(first));
+  const replaces = resolved.project.services.values().some(([first]) => first !== undefined && hasTag(first));
   const { services, problems } = resolved.project;
   const onlyDeclares = services.size === 0 && problems.length === 0;
   return replaces || onlyDeclares || listUndefined(resolved).length > 0;

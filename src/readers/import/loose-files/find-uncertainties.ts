@@ -27,7 +27,7 @@ export function* findServiceUncertainties(
   if (container.environmentFiles.some((path) => files.resolve(path) === undefined))
     yield { cause: "unread-variables", reason: "an `env_file` is missing" };
   // Confluent's image keeps the template of its configuration among its scripts. recognized-service.ts reports a mount of that.
-  if ([...container.mounts.keys()].some((path) => imageScript.test(path) && !path.endsWith(".template")))
+  if (container.mounts.keys().some((path) => imageScript.test(path) && !path.endsWith(".template")))
     yield { cause: "unread-script", reason: "a mount replaces a script of its image" };
   for (const { name } of compose?.keys ?? []) {
     const reason = `it uses \`${name}\``;

@@ -174,7 +174,7 @@ function withoutUnknownInstallation(daemon: ImportedDaemon): ImportedDaemon {
 function withUnconfirmedPackaging(daemon: ImportedDaemon): ImportedDaemon {
   if (daemon.target.role !== "ensemble" || daemon.definedIn !== undefined) return daemon;
   // `file` is the user's own path, such as /repo/z1/etc/zookeeper/conf/zoo.cfg, which mirrors the package's.
-  const isPackaged = [...daemon.options.values()].some(({ file }) => file.endsWith(zooCfgVirtualPath));
+  const isPackaged = daemon.options.values().some(({ file }) => file.endsWith(zooCfgVirtualPath));
   if (isPackaged) return daemon;
   // `packaged` has the text of the package's default files. Variables that only come from there are removed again.
   const defaults = Object.values(daemon.layout.packaged ?? {}).join("\n");

@@ -105,7 +105,7 @@ const keyBeforeEquals = /^[^\s=:]+(?==)/;
 
 /** Most lines must be ZooKeeper's options, which rules out the scripts and manuals that only contain a `zoo.cfg`. */
 function isProperties(text: string, name: string, { daemons }: Targets): boolean {
-  const target = [...daemons.values()].find(({ role }) => role === "ensemble");
+  const target = daemons.values().find(({ role }) => role === "ensemble");
   if (target === undefined || !typicalSetting.test(text) || text.startsWith("#!")) return false;
   const lines = withoutPlaceholders(text)
     .replaceAll(/\\[\r\n]/g, "")

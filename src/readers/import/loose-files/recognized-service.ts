@@ -98,7 +98,7 @@ export function rewriteForKnownImage(
 function mayBeOwnBuild({ image, environment }: Container, { ofAnybody }: ImageFacts): boolean {
   const { registry } = parseImage(image);
   if (registry === undefined || ofAnybody === true || image.split("/").length > 2) return false;
-  return registry === "localhost" || ![...environment.keys()].some((name) => name.startsWith("ZOO_"));
+  return registry === "localhost" || !environment.keys().some((name) => name.startsWith("ZOO_"));
 }
 
 /** The version that the user states also selects the tag, if the image's tags differ in what they read. */
@@ -267,7 +267,7 @@ function imageNamedLike(
   { images, environmentPrefix }: DaemonTarget,
 ): string | undefined {
   const hasOptions =
-    environmentPrefix !== undefined && [...environment.keys()].some((name) => name.startsWith(environmentPrefix));
+    environmentPrefix !== undefined && environment.keys().some((name) => name.startsWith(environmentPrefix));
   const service = compose?.name.replaceAll("_", "-").replace(/-?\d+$/, "") ?? "";
   const names = images.flatMap((imageFacts) => (imageFacts.ofAnybody === true ? imageFacts.names : []));
   return hasOptions ? names.find((name) => name === service || name === `mesos-${service}`) : undefined;

@@ -34,7 +34,7 @@ export interface Server {
 export function serverOf(host: InferredHost, daemon: ImportedDaemon): Server {
   const unknown = daemon.importIssues.flatMap(({ names, cause }) => (cause === "unknown" ? names : []));
   const hasUnknownLine = unknown.some(isServerKey);
-  const hasUnknownKey = [...daemon.options.keys()].some((name) => name.includes(unknownMarker));
+  const hasUnknownKey = daemon.options.keys().some((name) => name.includes(unknownMarker));
   const isListKnown = daemon.missing.length === 0 && !hasUnknownLine && !hasUnknownKey;
   return { host, daemon, serverLines: linesIn(daemon.options), isListKnown };
 }

@@ -105,7 +105,7 @@ function findFallbackVersion(daemon: DaemonArguments, files: NodeFiles): string 
 export function findPackageVersion(files: NodeFiles, { program, name }: DaemonTarget): string | undefined {
   const installed = readInstalledPackages(files);
   const exactName = [program, name].find((each) => installed.has(each));
-  const vendorName = [...installed.keys()].find((each) => each.endsWith(`-${program}`));
+  const vendorName = installed.keys().find((each) => each.endsWith(`-${program}`));
   return installed.get(exactName ?? vendorName ?? "");
 }
 

@@ -69,7 +69,7 @@ function absentServers(members: readonly ImportedMember[], known: Hosts): readon
     for (const { id, host } of listed) {
       if (known.has(host) || absent.has(host) || !isReachableFrom(member.node, host)) continue;
       const others = listed.filter((other) => other.host !== host).map((other) => other.host);
-      const taken = [...others, ...[...absent.values()].map(({ name }) => name)].map((name) => name.toLowerCase());
+      const taken = [...others, ...absent.values().map(({ name }) => name)].map((name) => name.toLowerCase());
       const isFree = (name: string): boolean => !known.has(name) && !taken.includes(name.toLowerCase());
       // `zk.dc1.example.com` and `zk.dc2.example.com` have the same short name.
       const short = deriveNodeName(host);
@@ -163,7 +163,7 @@ function unusualNames(names: readonly ServerName[], certain: Hosts): readonly Se
     for (const [host, uses] of byHost) {
       const isUsual = uses.length * 2 >= all.length;
       if (isUsual || certain.get(host) === server || !isReachable(host)) continue;
-      const isAbbreviation = [...byHost.keys()].some((other) => other !== host && isShortFor(other, host));
+      const isAbbreviation = byHost.keys().some((other) => other !== host && isShortFor(other, host));
       if (!isAbbreviation) unusual.push(uses[0]);
     }
   }

@@ -102,7 +102,7 @@ function entryPointIn(words: readonly string[]): string | undefined {
 /** The last word of the command line, if options were read from that file, as in `java … QuorumPeerMain /etc/zoo.cfg`. */
 function configurationIn(words: readonly string[], { options }: DaemonArguments): string | undefined {
   const last = words.at(-1);
-  return [...options.values()].some(({ file }) => file === last) ? last : undefined;
+  return options.values().some(({ file }) => file === last) ? last : undefined;
 }
 
 /** Commands that start other things too. */

@@ -182,7 +182,7 @@ export function* checkClientData(
   { connectionStrings, resolve }: ContainerProject,
   targets: Targets,
 ): Iterable<Diagnostic> {
-  const directories = new Set([...targets.clients.values()].flatMap(({ dataDirectories = [] }) => dataDirectories));
+  const directories = new Set(targets.clients.values().flatMap(({ dataDirectories = [] }) => dataDirectories));
   const reported = new Set<InferredEnsemble>();
   for (const { client, addresses } of connectionStrings) {
     const kept = client.mounts?.find((mount) => isPersistent(mount) && directories.has(normalize(mount.target.text)));

@@ -29,7 +29,7 @@ function findQuorumProbe(checks: readonly HealthCheck[], { host, daemon }: Serve
   const mayBeReadOnly = spec?.variables.some(({ text }) => text.includes("readonlymode.enabled=true"));
   if (mayBeReadOnly === true || daemon.options.has("readonlymode.enabled")) return undefined;
   // With groups, a quorum isn't a majority of the voters.
-  if ([...daemon.options.keys()].some((key) => key.startsWith("group."))) return undefined;
+  if (daemon.options.keys().some((key) => key.startsWith("group."))) return undefined;
   const commands = checks.flatMap((check) =>
     check.kind === "command" && findShellSyntax(check.words) === undefined ? join(check.words, " ") : [],
   );

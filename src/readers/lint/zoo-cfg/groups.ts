@@ -10,7 +10,7 @@ import type { Configuration } from "./configuration.ts";
 export function* checkGroups(configuration: Configuration): Iterable<Diagnostic> {
   const { daemon, readOption } = configuration;
   // `properties` has every line of the file. `options` lacks those that weren't imported, such as a group with an unknown value.
-  const hasGroup = [...daemon.traced.properties.keys()].some((key) => key.startsWith("group"));
+  const hasGroup = daemon.traced.properties.keys().some((key) => key.startsWith("group"));
   for (const key of daemon.options.keys()) {
     // `readOption` is undefined for a value with a placeholder, and for one that no line sets.
     if (!isGroupOrWeightKey(key) || key.includes(unknownMarker) || readOption(key) === undefined) continue;

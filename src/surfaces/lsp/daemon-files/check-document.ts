@@ -89,7 +89,7 @@ export function createChecker(context: DaemonFilesContext): (document: OpenDocum
     const kind = isContainerFile ? undefined : kindOf(identity, text);
     const { daemons } = context.settingsOf(identity).targets.targets;
     const isProperties = kind === "zoo-cfg" || hasZooKeeperName(identity);
-    const target = isProperties ? [...daemons.values()].find(({ role }) => role === "ensemble") : undefined;
+    const target = isProperties ? daemons.values().find(({ role }) => role === "ensemble") : undefined;
     const source = { uri, name: uri, text };
     const unchecked = { source, diagnostics: [], paths: [], session, target, version: undefined, verify: () => false };
     const isChecked = isContainerFile

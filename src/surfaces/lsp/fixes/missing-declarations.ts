@@ -100,7 +100,7 @@ function roles(kind: "ensemble" | "masters", head: string, analysis: Analysis): 
 
 /** Where the operating system's package is unsafe, an ensemble without a block is an error, so only this variant is offered. */
 function tarballBlock({ targets }: Analysis): readonly string[] {
-  const target = [...targets.daemons.values()].find(({ role }) => role === "ensemble");
+  const target = targets.daemons.values().find(({ role }) => role === "ensemble");
   const version = target && currentVersion(target);
   return version === undefined ? [] : [` { packaging = tarball  version = ${version} }`];
 }

@@ -36,7 +36,7 @@ export function settingAt(position: FilePosition, { declaration, section, settin
   const all = scopeAt(position).members.flatMap((member) => {
     const settings = settingsIn(member, area);
     // The key may be an alias.
-    const own = settings?.get(setting.key.text) ?? [...(settings?.values() ?? [])].find(isHere);
+    const own = settings?.get(setting.key.text) ?? settings?.values().find(isHere);
     return own === undefined ? [] : { member, setting: own };
   });
   const [first] = all;

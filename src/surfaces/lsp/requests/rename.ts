@@ -187,7 +187,7 @@ function nodeRenaming({ declarations: [declared] }: Named, text: string, session
       return reject(`\`${spanText(span)}\` (${lineOf(span)}) would select other nodes; change it first`);
     }),
   );
-  const all = [...terms, ...[...renamed.values()].flatMap(({ unlinked }) => unlinked)];
+  const all = [...terms, ...renamed.values().flatMap(({ unlinked }) => unlinked)];
   return {
     edits: firstOfEach(all, ({ span }) => spanKey(span)).filter((edit) => edit.text !== spanText(edit.span)),
     nodeNames: new Map([...renamed].map(([analysis, { names }]) => [analysis, names])),
@@ -200,7 +200,7 @@ function verify({ edits, nodeNames }: Renaming, session: Session): void {
   if (json !== undefined) reject(`the name is also in ${lineOf(json)}, which a rename doesn't edit`);
   const byFile = groupBy(edits, ({ span }) => session.identityOf(span.source.uri));
   const texts = new Map([...byFile].map(([identity, own]) => [identity, applyEdits(own[0].span.source, own)]));
-  const clusterFiles = new Set([...texts.keys()].flatMap((identity) => session.project.clusterFilesWith(identity)));
+  const clusterFiles = new Set(texts.keys().flatMap((identity) => session.project.clusterFilesWith(identity)));
   for (const clusterFile of clusterFiles) {
     const [before, after] = [clusterFile.analysis, analyzeEdited(clusterFile, texts).analysis];
     const where = clusterFiles.size > 1 ? ` in ${clusterFile.main.source.name}` : "";

@@ -13,7 +13,7 @@ import { suggestEnsembles } from "./declared-names.ts";
 const commonProducts = ["kafka", "solr", "hbase", "clickhouse", "hadoop", "nifi", scraper];
 
 export function suggestProducts({ analysis }: FilePosition): Suggestions {
-  const titles = new Map([...analysis.targets.clients.values()].map(({ name, title }) => [name, title]));
+  const titles = new Map(analysis.targets.clients.values().map(({ name, title }) => [name, title]));
   titles.set(scraper, "scrapes the metrics of every role");
   return [...titles].map(([label, detail]) => ({ kind: "value", label, detail, rank: rankIn(commonProducts, label) }));
 }

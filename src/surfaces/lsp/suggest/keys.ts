@@ -239,7 +239,7 @@ export function keysOfSection(
       }));
     }
     case "versions": {
-      const daemons = new Map([...analysis.targets.daemons.values()].map((target) => [target.program, target]));
+      const daemons = new Map(analysis.targets.daemons.values().map((target) => [target.program, target]));
       return [...daemons].map(([daemon, { releases }]) =>
         suggestKey(daemon, `up to ${releases.at(-1) ?? ""}`, hasCards ? daemonCard(analysis, daemon) : undefined),
       );

@@ -93,7 +93,7 @@ function suggestPackagings(daemons: readonly DaemonTarget[]): Suggestions {
 
 /** The newest version comes first. */
 export function suggestVersions(daemon: string, { analysis }: FilePosition): Suggestions {
-  const target = [...analysis.targets.daemons.values()].find((candidate) => candidate.program === daemon);
+  const target = analysis.targets.daemons.values().find((candidate) => candidate.program === daemon);
   if (target === undefined) return [];
   return [...target.releases]
     .sort(compareVersions)

@@ -133,7 +133,7 @@ function fileOptions(item: unknown, context: KeyContext): readonly Traceable[] {
   for (const name of unset) context.unset.add(name);
   return [
     `--env-file=${path}`,
-    ...[...variables.values()].map(({ origin }) => join(["--env=", origin.name, "=", origin.value])),
+    ...variables.values().map(({ origin }) => join(["--env=", origin.name, "=", origin.value])),
   ];
 }
 

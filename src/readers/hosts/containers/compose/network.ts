@@ -10,7 +10,7 @@ export const readNetwork = memoize(({ services, networks, problems }: Project): 
   const layers = [...services.values()].flat();
   const names = [...services.keys(), ...layers.flatMap(listNames)];
   const hasResolver = layers.some(({ fields }) => "dns" in fields || "dns_search" in fields);
-  const isExternal = [...networks.values()].some(({ external = false }) => external !== false);
+  const isExternal = networks.values().some(({ external = false }) => external !== false);
   // A file that can't be read can define any service.
   const hasUnknownNames = problems.length > 0 || names.some((name) => name.includes(unknownMarker));
   return {
