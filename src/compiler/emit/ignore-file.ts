@@ -29,7 +29,7 @@ export function ignoreText(
 ): string | undefined {
   const { listed, own } = readIgnoreFile(root);
   const wanted = new Set([STAGING, KEY, ...paths, ...[...listed].filter(keeps)]);
-  if (wanted.size === listed.size && [...wanted].every((path) => listed.has(path))) return undefined;
+  if (wanted.size === listed.size && wanted.isSubsetOf(listed)) return undefined;
   const lines = [...wanted].sort().map((path) => `/${path.replaceAll(/[\\*?[ ]/g, "\\$&")}\n`);
   return start + lines.join("") + end + own;
 }

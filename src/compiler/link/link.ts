@@ -231,7 +231,7 @@ function linkWorkloads(declarations: Declarations, { nodes, context }: Infrastru
     ensembles: knownEnsembles,
   });
   // Unused groups aren't resolved yet, so an `except` in one of them doesn't set a node aside.
-  const idleNodes = findIdleNodes(nodes, new Set([...roleNodes, ...clientNodes]), context.selectors.selections);
+  const idleNodes = findIdleNodes(nodes, roleNodes.union(clientNodes), context.selectors.selections);
   return { daemons, clients, idleNodes };
 }
 

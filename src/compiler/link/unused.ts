@@ -58,7 +58,7 @@ export function findIdleNodes(
   selections: Selectors["selections"],
 ): ReadonlySet<Node> {
   if ([...selections].some(([{ kind }, { isValid }]) => !isValid && kind !== "selector")) return new Set();
-  const idle = new Set([...drafts.values()].filter((draft) => !used.has(draft)));
+  const idle = new Set(drafts.values()).difference(used);
   const select = (term: WordSyntax) => selections.get(term)?.nodes.map(({ draft }) => draft) ?? [];
   for (const selector of selections.keys()) {
     if (selector.kind !== "selector" || selector.except.length === 0 || idle.size === 0) continue;

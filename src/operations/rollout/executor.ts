@@ -90,7 +90,7 @@ export class Executor {
     const failures = new Map<string, string>();
     const [asked, answered] = [new Set<string>(), new Set<string>()];
     const timer = setInterval(() => {
-      const silent = [...asked].filter((host) => !answered.has(host));
+      const silent = [...asked.difference(answered)];
       if (answered.size > 0 && silent.length > 0) listener.onSilence(silent);
     }, silenceMilliseconds);
     let review: ReviewEvent | undefined;

@@ -34,7 +34,7 @@ export function peersOf(node: string, { id, options }: ServiceRecord, hostName: 
 
 /** Two ensembles on the same hosts can't have a port in common. */
 export function shareEndpoint(left: ServerPeers, right: ServerPeers): boolean {
-  return [...left.endpoints].some((endpoint) => right.endpoints.has(endpoint));
+  return !left.endpoints.isDisjointFrom(right.endpoints);
 }
 
 /** Groups in which each server belongs together with every other one. The largest group comes first. */

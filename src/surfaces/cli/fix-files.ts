@@ -127,7 +127,7 @@ function otherClusters(parts: readonly ReadonlySet<string>[], disk: Disk, folder
   );
   const given = new Set(parts.map(([main]) => main));
   return [...findMainFiles(found, (main) => findOnDisk(disk, main, folder))]
-    .filter(([main, own]) => !given.has(main) && [...own].some((path) => paths.has(path)))
+    .filter(([main, own]) => !given.has(main) && !own.isDisjointFrom(paths))
     .map(([main]) => main);
 }
 

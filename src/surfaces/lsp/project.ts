@@ -61,7 +61,7 @@ export function createProject({ disk, documents, files, settingsOf, environment,
       [...candidates].sort().flatMap((identity) => files.main(identity) ?? []),
       (main) => files.find(main),
     );
-    return new Map([...found].filter(([, parts]) => [...parts].some((identity) => workspace.has(identity))));
+    return new Map([...found].filter(([, parts]) => !parts.isDisjointFrom(workspace)));
   }
 
   const settingsOfMain = (identity: string): EditorSettings =>

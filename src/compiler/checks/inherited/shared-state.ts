@@ -112,7 +112,7 @@ function areIndependent(left: ClusterFile, right: ClusterFile): boolean {
 /** Two clusters may well share a host for an agent or a ZooKeeper server, so such a host counts only if they have the same name. */
 function areAlternatives(left: ClusterFile, right: ClusterFile): boolean {
   const hostsOf = left.checked.name === right.checked.name ? allHosts : schedulerHosts;
-  return [...hostsOf(left)].some((host) => hostsOf(right).has(host));
+  return !hostsOf(left).isDisjointFrom(hostsOf(right));
 }
 
 const allHosts = memoize(({ checked }: ClusterFile) => listHosts(checked.roles));

@@ -37,7 +37,7 @@ export function checkDataLabels(
   for (const key of isUsed) if (fields.has(key) && !isPasswordKey(key)) reportCaseVariants(key, fromData, report);
   // A used key that no node has is itself the misspelling, and has an error.
   const knownKeys = usedKeys.filter((key) => fromData.some(({ node }) => node.settings.has(key)));
-  for (const key of [...fields].filter((field) => !isUsed.has(field)).slice(0, maxFields)) {
+  for (const key of [...fields.difference(isUsed)].slice(0, maxFields)) {
     const owners = fromData.filter(({ node, block }) => node.settings.has(key) && !block.settings.has(key));
     const finding =
       findMisnamed(key, knownKeys, owners) ??

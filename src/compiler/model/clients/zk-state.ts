@@ -34,7 +34,7 @@ export function zkStatesOf(role: Role, cluster: Cluster): readonly ZkState[] {
 }
 
 export function isSameEnsemble(left: EnsembleAddresses, right: EnsembleAddresses): boolean {
-  return [...left].some((address) => right.has(address));
+  return !left.isDisjointFrom(right);
 }
 
 /** Omits loopback addresses, which are different servers for the hosts of different clusters. */

@@ -50,7 +50,7 @@ function isPortChange(left: DeployedServer, right: DeployedServer): boolean {
   const files = [left.files, right.files];
   if (files.includes(driftedFiles) || files.includes(otherFiles)) return false;
   if (files.every((digest) => digest === undefined)) return false;
-  return [...left.hosts].some((host) => right.hosts.has(host));
+  return !left.hosts.isDisjointFrom(right.hosts);
 }
 
 /** `groups` are node names, the largest group first. */

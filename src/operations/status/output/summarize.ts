@@ -140,9 +140,9 @@ function countProblems(status: ClusterStatus): string {
   const parts: string[] = [];
   const counted = new Set<ServiceStatus>();
   for (const category of summaryCategories) {
-    const found = [...servicesWith(byCategory.get(category) ?? [])].filter((service) => !counted.has(service));
+    const found = servicesWith(byCategory.get(category) ?? []).difference(counted);
     for (const service of found) counted.add(service);
-    if (found.length > 0) parts.push(`${found.length}${parts.length === 0 ? ` of ${all}` : ""} ${category}`);
+    if (found.size > 0) parts.push(`${found.size}${parts.length === 0 ? ` of ${all}` : ""} ${category}`);
   }
   parts.push(...clusterProblems(unsuppressed));
   return parts.join(", ");

@@ -32,7 +32,7 @@ export function withRunningSettings(
     serviceSettings: new Map([...service.serviceSettings, ...running.serviceSettings]),
     isPackagingKnown: service.isPackagingKnown,
     options: withSourceFiles(running.options, service.options),
-    secrets: new Set([...service.secrets, ...running.secrets]),
+    secrets: service.secrets.union(running.secrets),
     id: running.id ?? service.id,
     importIssues: [
       ...fromFiles,

@@ -75,7 +75,7 @@ function readHosts(resolved: ResolvedProject, reader: HostReader): ProjectHosts 
   const services = withRealPathsInErrors(path, store, reader.files, () =>
     listServices(project, createNodeFiles(store)),
   );
-  const hosts = readServiceHosts(path, services, { createStore, used: new Set([...paths, ...store.used]) }, reader);
+  const hosts = readServiceHosts(path, services, { createStore, used: paths.union(store.used) }, reader);
   return { ...resolved, services, hosts };
 }
 

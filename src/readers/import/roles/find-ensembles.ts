@@ -18,7 +18,7 @@ import { serversIn } from "./server-ids.ts";
 /** For each instance, the ensemble that the masters use comes first. */
 export function findEnsembles(members: readonly ImportedMember[], hostName: HostName): readonly ImportedRole[] {
   const used = new Set(membersOfKind(members, "masters").flatMap(({ daemon }) => zkServersIn(daemon).map(hostName)));
-  const isUsed = ({ hosts }: ServerGroup): boolean => [...hosts].some((host) => used.has(host));
+  const isUsed = ({ hosts }: ServerGroup): boolean => !hosts.isDisjointFrom(used);
   return byInstance(membersOfKind(members, "ensemble")).flatMap((servers) => {
     const groups = groupServers(servers, hostName);
     const ensembles: ImportedRole[] = [];

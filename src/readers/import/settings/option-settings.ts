@@ -171,7 +171,7 @@ function findEnsemble(servers: readonly string[], { ensembles, hostName }: Optio
   const used = new Set(servers.map((server) => hostName(withoutPort(server))));
   return ensembles.find((ensemble) => {
     const ensembleHosts = new Set(ensemble.servers.map(({ clientHost }) => hostName(clientHost)));
-    return used.size === ensembleHosts.size && [...used].every((host) => ensembleHosts.has(host));
+    return used.size === ensembleHosts.size && used.isSubsetOf(ensembleHosts);
   });
 }
 

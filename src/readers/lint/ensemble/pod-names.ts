@@ -149,7 +149,7 @@ function* checkUnlistedPods(
     ...workload.pods.flatMap(({ ownNames }) => ownNames),
     ...context.servers.flatMap(({ host }) => namesOf(host)),
   ]);
-  const namesOtherPods = [...listedNames].some((each) => podNames.has(each));
+  const namesOtherPods = !listedNames.isDisjointFrom(podNames);
   const stray = listedHosts.find(({ host }) => {
     const [first = "", second, , fourth] = host.split(".");
     const isDeclared = podNames.has(first) || workload.findService(first) !== undefined;
