@@ -81,14 +81,12 @@ export function clientProperty(
 function hasProperty({ name, template }: ClientFacts, key: string): boolean {
   const outline = (property: string): string => property.replace(/\..*\./, "..");
   const properties = template.join("\n").matchAll(/^(\w[\w.]*)=|<name>([\w.]+)<|<(\w+_\w+)>\{\{/gm);
-  return (
-    key.startsWith(`${name}.`) || properties.some((match) => outline(match.slice(1).join("")) === outline(key))
-  );
+  return key.startsWith(`${name}.`) || properties.some((match) => outline(match.slice(1).join("")) === outline(key));
 }
 
 /** The rest of the template, from the first value after the key. */
 function templateFrom({ template }: ClientFacts, key: string): string | undefined {
-  const [, rest] = template.join("\n").split(new RegExp(`(?<![\\w.])${key.replaceAll(/\W/g, "\\$&")}(?=[=<>])`));
+  const [, rest] = template.join("\n").split(new RegExp(`(?<![\\w.])${RegExp.escape(key)}(?=[=<>])`));
   return rest?.replace(/^(?:[=>]|<\/name>\s*<value>)/, "");
 }
 

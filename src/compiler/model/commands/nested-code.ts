@@ -130,6 +130,6 @@ export function openQuoteIn(code: string): string | undefined {
 }
 
 function anyOf(characters: string): Special {
-  const pattern = new RegExp(`[${characters.replaceAll(/[\\\]^-]/g, String.raw`\$&`)}]`);
+  const pattern = new RegExp(`[${RegExp.escape(characters)}]`);
   return { pattern, words: `any of ${Array.from(characters).join(" ")}` };
 }

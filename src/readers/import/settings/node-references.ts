@@ -58,9 +58,8 @@ function refer(value: NewValue, node: ImportedNode, includesName: boolean): NewV
 
 /** Finds the name and the address as whole words: not `a1` in `a10`, or `10.0.0.1` in `10.0.0.1.5`. */
 function patternFor(name: string, address: string): RegExp {
-  const escape = (text: string): string => text.replaceAll(/\W/g, "\\$&");
   const start = "(?<=^|[^A-Za-z\\d.]|-D)";
   const afterAddress = "(?![A-Za-z\\d]|\\.\\d)";
   const afterName = isAddress(name) ? afterAddress : "(?![A-Za-z\\d])";
-  return new RegExp(`${start}(?:${escape(address)}${afterAddress}|${escape(name)}${afterName})`, "g");
+  return new RegExp(`${start}(?:${RegExp.escape(address)}${afterAddress}|${RegExp.escape(name)}${afterName})`, "g");
 }
