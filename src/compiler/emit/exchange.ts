@@ -5,7 +5,7 @@ import { isObject, parseJson } from "../../support/json.ts";
 import { sha256 } from "./digest.ts";
 import { isSafePath, parentOf } from "./output.ts";
 import { directoryLookup, isLink, ownPath, readOwn } from "./own-files.ts";
-import { attempt, pathExists, stopSignals } from "./system.ts";
+import { attempt, handleStopSignals, pathExists } from "./system.ts";
 import { upgradeJournal } from "../compat/emit/interrupted-compiles.ts";
 
 /** A file or directory. Its new version is in `stage/` of the staging directory; the old one is moved to `old/`. */
@@ -34,19 +34,20 @@ export function* movesOf(
 export function exchange(staging: string, folder: string, exchanges: readonly Exchange[]): void {
   mkdirSync(`${staging}/old`, { mode: 0o700, recursive: true });
   writeJournal(staging, exchanges);
+  moveAll(staging, folder, exchanges);
+  removeEmptied(folder, exchanges);
+  rmSync(journalPath(staging));
+}
+
+function moveAll(staging: string, folder: string, exchanges: readonly Exchange[]): void {
   // Ctrl-C must not leave a mix of old and new files that someone could deploy.
-  const ignore = (): void => {};
-  for (const signal of stopSignals) process.on(signal, ignore);
+  using _signals = handleStopSignals(() => {});
   try {
     for (const [from, to] of movesOf(staging, folder, exchanges)) renameSync(from, to);
   } catch (error) {
     recover(staging, folder);
     throw error;
-  } finally {
-    for (const signal of stopSignals) process.off(signal, ignore);
   }
-  removeEmptied(folder, exchanges);
-  rmSync(journalPath(staging));
 }
 
 /** Writes the journal atomically. */

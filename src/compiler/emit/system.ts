@@ -64,4 +64,14 @@ export function openDirectory(path: string) {
 }
 
 /** The signals that end the process unless it has a listener for them. */
-export const stopSignals = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
+const stopSignals = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
+
+/** Until the result is disposed, a stop signal calls `listener` instead of ending the process. */
+export function handleStopSignals(listener: (signal: NodeJS.Signals) => void): Disposable {
+  for (const signal of stopSignals) process.on(signal, listener);
+  return {
+    [Symbol.dispose]() {
+      for (const signal of stopSignals) process.off(signal, listener);
+    },
+  };
+}

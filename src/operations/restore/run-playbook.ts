@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import type { OutputLocation } from "../../compiler/emit/state-file.ts";
-import { attempt, stopSignals } from "../../compiler/emit/system.ts";
+import { attempt, handleStopSignals } from "../../compiler/emit/system.ts";
 import { quoteShell } from "../../compiler/generate/quote/shell.ts";
 import type { Node, SshSection } from "../../compiler/model/cluster.ts";
 import { findProgram } from "../rollout/executor.ts";
@@ -82,16 +82,11 @@ export async function runPlaybook(
     env: cli.environment,
     stdio: [0, output === "results" ? 1 : 2, 2],
   });
-  const forward = (signal: NodeJS.Signals): void => {
+  using _signals = handleStopSignals((signal) => {
     // A terminal sends Ctrl-C to the playbook too.
     if (signal !== "SIGINT" || cli.ask === undefined) child.kill(signal);
-  };
-  for (const signal of stopSignals) process.on(signal, forward);
-  try {
-    await once(child, "exit");
-  } finally {
-    for (const signal of stopSignals) process.off(signal, forward);
-  }
+  });
+  await once(child, "exit");
   if (child.exitCode === 0) return "succeeded";
   return child.killed || child.exitCode === null || child.exitCode === interruptedCode ? "interrupted" : "failed";
 }

@@ -11,7 +11,7 @@ import type { Analysis } from "../../compiler/analysis.ts";
 import { escapeControls } from "../../compiler/diagnostics/escape-controls.ts";
 import { formatList, pluralize } from "../../compiler/diagnostics/wording.ts";
 import type { AnsibleParts } from "../deploy/ansible.ts";
-import { stopSignals } from "../../compiler/emit/system.ts";
+import { handleStopSignals } from "../../compiler/emit/system.ts";
 import { joinNames } from "../../compiler/link/names/collapse-ranges.ts";
 import type { CheckedCluster } from "../../compiler/model/cluster.ts";
 import type { ClusterRecord } from "../../compiler/record/record.ts";
@@ -273,24 +273,19 @@ class Deployment {
   async #execute(approval: string): Promise<EndEvent> {
     const { display } = this.#request;
     const progress = { hasBegun: false };
-    const onSignal = (signal: NodeJS.Signals): void => this.#interrupt(signal);
-    for (const signal of stopSignals) process.on(signal, onSignal);
-    try {
-      display.status("Taking the lock…");
-      const result = await this.#start(approval, (event) => {
-        progress.hasBegun ||= event.phase === "step";
-        if (progress.hasBegun && this.#deploysFiles) this.#context.executorDirectory.saveProgress();
-        display.show(event);
-      });
-      display.status("");
-      const end = withLines(result.end, progress.hasBegun || hasSucceeded(result.end) ? await this.#save() : []);
-      // Any other outcome needs an explanation only if the executor has advice on what to do `next`.
-      if (end.outcome !== "failed" && end.outcome !== "refused" && end.next === "") return end;
-      const health = end.outcome === "refused" ? result.review?.health : await this.#healthAfter(end);
-      return this.#withExplanation({ ...result, end }, health ?? []);
-    } finally {
-      for (const signal of stopSignals) process.off(signal, onSignal);
-    }
+    using _signals = handleStopSignals((signal) => this.#interrupt(signal));
+    display.status("Taking the lock…");
+    const result = await this.#start(approval, (event) => {
+      progress.hasBegun ||= event.phase === "step";
+      if (progress.hasBegun && this.#deploysFiles) this.#context.executorDirectory.saveProgress();
+      display.show(event);
+    });
+    display.status("");
+    const end = withLines(result.end, progress.hasBegun || hasSucceeded(result.end) ? await this.#save() : []);
+    // Any other outcome needs an explanation only if the executor has advice on what to do `next`.
+    if (end.outcome !== "failed" && end.outcome !== "refused" && end.next === "") return end;
+    const health = end.outcome === "refused" ? result.review?.health : await this.#healthAfter(end);
+    return this.#withExplanation({ ...result, end }, health ?? []);
   }
 
   /** The health to add to a failure's summary. If the executor hasn't reported it already, another dry run reads it. */
