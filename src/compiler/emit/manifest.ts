@@ -314,23 +314,20 @@ function openLines(read: () => Iterable<string>): OpenManifest | undefined {
 
 /** Reads a file in chunks. Stops within a line that is far too long for an entry, so that the manifest appears truncated. */
 function* linesOf(path: string): Generator<string> {
-  const file = openSync(path, "r");
-  try {
-    const bytes = Buffer.allocUnsafe(2 ** 16);
-    const decoder = new StringDecoder("utf8");
-    let rest = "";
-    for (let length = readSync(file, bytes); length > 0; length = readSync(file, bytes)) {
-      const lines = decoder.write(bytes.subarray(0, length)).split("\n");
-      // Prepending the rest to the whole chunk would copy it.
-      lines[0] = rest + (lines[0] ?? "");
-      rest = lines.pop() ?? "";
-      yield* lines;
-      if (rest.length > maxFileSize) return;
-    }
-    yield rest + decoder.end();
-  } finally {
-    closeSync(file);
+  using stack = new DisposableStack();
+  const file = stack.adopt(openSync(path, "r"), closeSync);
+  const bytes = Buffer.allocUnsafe(2 ** 16);
+  const decoder = new StringDecoder("utf8");
+  let rest = "";
+  for (let length = readSync(file, bytes); length > 0; length = readSync(file, bytes)) {
+    const lines = decoder.write(bytes.subarray(0, length)).split("\n");
+    // Prepending the rest to the whole chunk would copy it.
+    lines[0] = rest + (lines[0] ?? "");
+    rest = lines.pop() ?? "";
+    yield* lines;
+    if (rest.length > maxFileSize) return;
   }
+  yield rest + decoder.end();
 }
 
 /** Prints a parsed manifest in the layout that mesosc writes; "" if the value isn't a manifest. */

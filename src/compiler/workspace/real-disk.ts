@@ -20,18 +20,15 @@ import { tryTo } from "../../support/try-to.ts";
 
 /** Opens the file once for both its content and its mode: an import can read a hundred thousand small files. */
 export function openText(path: string): { readonly text: string; readonly mode: number } {
-  const descriptor = openSync(path, "r");
-  try {
-    const { mode, size } = fstatSync(descriptor);
-    checkSize(path, size);
-    const whole = size <= buffer.length ? buffer : Buffer.allocUnsafe(size);
-    // A file with size 0 can be a pipe.
-    const isRead = size > 0 && readSync(descriptor, whole, 0, size, 0) === size;
-    const bytes = isRead ? whole.subarray(0, size) : readFileSync(descriptor);
-    return { text: decodeText(bytes), mode };
-  } finally {
-    closeSync(descriptor);
-  }
+  using stack = new DisposableStack();
+  const descriptor = stack.adopt(openSync(path, "r"), closeSync);
+  const { mode, size } = fstatSync(descriptor);
+  checkSize(path, size);
+  const whole = size <= buffer.length ? buffer : Buffer.allocUnsafe(size);
+  // A file with size 0 can be a pipe.
+  const isRead = size > 0 && readSync(descriptor, whole, 0, size, 0) === size;
+  const bytes = isRead ? whole.subarray(0, size) : readFileSync(descriptor);
+  return { text: decodeText(bytes), mode };
 }
 
 const buffer = Buffer.allocUnsafeSlow(2 ** 16);

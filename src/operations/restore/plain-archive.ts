@@ -113,17 +113,13 @@ async function* decompress(archive: string, path: string, compression: string): 
       throw String((error as { code?: string }).code).startsWith("Z_") ? failure((error as Error).message) : error;
     }
   }
-  const child = spawn(compression, ["-d", "-c"], { stdio: ["pipe", "pipe", "ignore"] });
+  using child = spawn(compression, ["-d", "-c"], { stdio: ["pipe", "pipe", "ignore"] });
   const exit = new Promise<number | null | Error>((resolve) => child.once("error", resolve).once("close", resolve));
   pipeline(createReadStream(path), child.stdin).catch(() => undefined);
-  try {
-    yield* child.stdout as AsyncIterable<Buffer>;
-    const status = await exit;
-    if (status instanceof Error) throw refusal(foreign, { archive, container: compression, isReadable: true });
-    if (status !== 0) throw failure(`${compression} has failed`);
-  } finally {
-    child.kill();
-  }
+  yield* child.stdout as AsyncIterable<Buffer>;
+  const status = await exit;
+  if (status instanceof Error) throw refusal(foreign, { archive, container: compression, isReadable: true });
+  if (status !== 0) throw failure(`${compression} has failed`);
 }
 
 /** Decompresses into `to` only as far as the headers are read, so a large file that isn't a backup is refused at once. */
