@@ -89,27 +89,23 @@ export class Executor {
   async run(start: StartMessage, listener: Listener): Promise<RunResult> {
     const failures = new Map<string, string>();
     const [asked, answered] = [new Set<string>(), new Set<string>()];
-    const timer = setInterval(() => {
+    using _timer = setInterval(() => {
       const silent = [...asked.difference(answered)];
       if (answered.size > 0 && silent.length > 0) listener.onSilence(silent);
     }, silenceMilliseconds);
     let review: ReviewEvent | undefined;
     this.#send(start);
-    try {
-      for (;;) {
-        const { value: line } = await this.#lines.next();
-        if (line === undefined) return { review, end: await this.#unexpectedEnd(), failures };
-        const message = JSON.parse(line) as FromExecutor;
-        if (message.type === "end") return { review, end: message, failures };
-        if (message.type === "review") review = message;
-        else if (message.type === "action") listener.onAction(message);
-        else {
-          asked.add(message.host);
-          void this.#serve(message, failures).then(() => answered.add(message.host));
-        }
+    for (;;) {
+      const { value: line } = await this.#lines.next();
+      if (line === undefined) return { review, end: await this.#unexpectedEnd(), failures };
+      const message = JSON.parse(line) as FromExecutor;
+      if (message.type === "end") return { review, end: message, failures };
+      if (message.type === "review") review = message;
+      else if (message.type === "action") listener.onAction(message);
+      else {
+        asked.add(message.host);
+        void this.#serve(message, failures).then(() => answered.add(message.host));
       }
-    } finally {
-      clearInterval(timer);
     }
   }
 
