@@ -16,7 +16,7 @@ import { makeMistake } from "./mistakes.ts";
 import { activeRoles, addressOf, hostsOf, nameOf, type Cluster, type DataForm } from "./model.ts";
 import { printCluster } from "./print.ts";
 import { Random } from "./random.ts";
-import { analyzeCluster, describe, failuresIn, readDeployment } from "./trial.ts";
+import { analyzeCluster, announcedMoves, describe, failuresIn, readDeployment } from "./trial.ts";
 
 export type Property = "invariants" | "findings" | "files" | "key order" | "stable IDs" | "verdict";
 
@@ -94,7 +94,8 @@ function tryChange(trial: DataTrial, earlier: Pair, before: Deployment, random: 
   }
   if (failuresIn(pair.fromData.diagnostics).length > 0) return;
   trial.covered.add("change accepted");
-  fail("invariants", [...checkEdit(before.services, after.services), ...checkFrameworks(before, after)][0]);
+  const moves = announcedMoves(pair.fromData, cluster);
+  fail("invariants", [...checkEdit(before.services, after.services, moves), ...checkFrameworks(before, after)][0]);
 }
 
 function failFor(trial: DataTrial, ...clusters: readonly Cluster[]): Fail {

@@ -153,16 +153,31 @@ function hasRole(services: readonly Service[], { tag }: Pick<Service, "tag">): b
   return services.some((each) => each.tag === tag);
 }
 
-/** `announcesMove` is set if mesosc has reported a changed directory. A rollout moves that of a server or a master. */
-export function* checkEdit(before: readonly Service[], after: readonly Service[], announcesMove = false): Violations {
+/** A directory whose move mesosc has reported. A rollout moves that of a server or a master. */
+export interface AnnouncedMove extends Pick<Service, "tag" | "host"> {
+  readonly option: string;
+}
+
+function isAnnounced(old: Service, key: string, moves: readonly AnnouncedMove[]): boolean {
+  const state = stateOf(old);
+  // `dataLogDir` moves with `dataDir` if both were the same directory.
+  const covers = ({ tag, host, option }: AnnouncedMove): boolean =>
+    tag === old.tag && host === old.host && state[option] === state[key];
+  return old.daemon !== "agent" && moves.some(covers);
+}
+
+export function* checkEdit(
+  before: readonly Service[],
+  after: readonly Service[],
+  moves: readonly AnnouncedMove[],
+): Violations {
   for (const old of before) {
     for (const current of after.filter(({ host, daemon }) => host === old.host && daemon === old.daemon)) {
       // If one role disappears and another appears, the cluster files are the same as for a rename.
       const mayBeRenamed = !hasRole(after, old) && !hasRole(before, current);
       for (const [key, from] of Object.entries(stateOf(old))) {
         const to = stateOf(current)[key];
-        const isMoved = announcesMove && key !== "myid" && old.daemon !== "agent";
-        if (current.tag === old.tag && to !== from && !isMoved)
+        if (current.tag === old.tag && to !== from && !isAnnounced(old, key, moves))
           yield `a role lost its ${key}: ${old.tag} on ${old.host} had ${from}, and has ${to}`;
         if (current.tag !== old.tag && to === from && key !== "myid" && !mayBeRenamed)
           yield `a role took another's ${key}: ${current.tag} on ${old.host} has ${from} of ${old.tag}`;

@@ -74,9 +74,9 @@ export function generateStack(random: Random): Stack {
       agents: mesos("mesos-agent"),
       marathon: framework("marathon"),
       chronos: framework("chronos"),
-      "mesos-dns": { packaging: "aventer" },
-      "mesos-compose": { packaging: "binary" },
-      m3s: { packaging: "binary" },
+      "mesos-dns": { packaging: "aventer", version: "0.10.1" },
+      "mesos-compose": { packaging: "binary", version: "1.2.0" },
+      m3s: { packaging: "binary", version: "0.6.0" },
     },
   };
 }

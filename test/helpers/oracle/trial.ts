@@ -12,18 +12,27 @@ import { comparingWith } from "../../../src/operations/plan/verdict.ts";
 import { recordOf } from "../../../src/compiler/record/record-of.ts";
 import { noSettings, type Settings } from "../../../src/compiler/settings/settings.ts";
 import { reveal } from "../../../src/support/secret.ts";
-import { analysisOf, offByDefault } from "../analyze.ts";
+import { analysisOf } from "../analyze.ts";
 import { editCluster } from "./edits.ts";
 import { overrideTwoWays } from "./equivalent.ts";
 import { generateCluster } from "./generate.ts";
 import { harmlessEdits, prepareFor } from "./harmless-edits.ts";
-import { checkEdit, checkFrameworks, checkServices, findSharedElections, type Deployment } from "./invariants.ts";
+import {
+  checkEdit,
+  checkFrameworks,
+  checkServices,
+  findSharedElections,
+  type AnnouncedMove,
+  type Deployment,
+} from "./invariants.ts";
 import { makeMistake } from "./mistakes.ts";
 import { activeRoles, addressOf, hostsOf, nameOf, statefulFrameworks, type Cluster } from "./model.ts";
 import { generateAlternative, generateNeighbor } from "./pairs.ts";
 import { printCluster } from "./print.ts";
+import type { Loss } from "../../../src/compiler/checks/changes/state-moved.ts";
 import { Random } from "./random.ts";
 import { readServices } from "./read.ts";
+import { roleTitle } from "../../../src/compiler/model/role-title.ts";
 
 /**
  * Spare nodes, literal values that a base passes on, M3s without Docker, and gaps in the servers' names are reported. Without these codes, more clusters reach
@@ -32,14 +41,10 @@ import { readServices } from "./read.ts";
 const settings: Settings = {
   ...noSettings,
   severities: new Map(
-    [
-      ...offByDefault,
-      "unused-declaration",
-      "value-inherited",
-      "cluster-overlap",
-      "requirement-unmet",
-      "myid-positional",
-    ].map((code) => [code, "off"]),
+    ["unused-declaration", "value-inherited", "cluster-overlap", "requirement-unmet", "myid-positional"].map((code) => [
+      code,
+      "off",
+    ]),
   ),
 };
 
@@ -137,9 +142,8 @@ function tryEdit(trial: Trial, original: Accepted, random: Random): void {
 
   const after = readIfAccepted(cluster, analysis);
   if (after !== undefined) {
-    const announcesMove = analysis.diagnostics.some(({ code }) => code.code === "state-moved");
     const violations = [
-      ...checkEdit(original.services, after.services, announcesMove),
+      ...checkEdit(original.services, after.services, announcedMoves(analysis, cluster)),
       ...checkFrameworks(original, after),
       ...checkServices(after.services, cluster.externals),
     ];
@@ -152,6 +156,26 @@ function tryEdit(trial: Trial, original: Accepted, random: Random): void {
     const checked = readIfAccepted(cluster, check(analysis, original.analysis));
     if (checked !== undefined) report("check", checkFrameworks(original, checked));
   }
+}
+
+/** A notice counts for the role and the nodes that its message names. */
+export function announcedMoves({ diagnostics, cluster: linked }: Analysis, cluster: Cluster): readonly AnnouncedMove[] {
+  const addresses = addressesOf(cluster);
+  return diagnostics.flatMap((notice) => {
+    if (notice.code.code !== "state-moved") return [];
+    const { option, nodes = [] } = notice.data as Loss;
+    const roles = linked?.roles.filter((role) => messageOf(notice).includes(` of ${roleTitle(role)} on `)) ?? [];
+    const members = roles.flatMap((role) => role.members).filter(({ node }) => nodes.includes(node.name));
+    return members.map(({ node, environment }) => ({
+      tag: reveal(environment.find(({ name }) => name === "ROLE_TAG")?.text ?? ""),
+      host: addresses.get(node.name) ?? node.name,
+      option,
+    }));
+  });
+}
+
+function addressesOf(cluster: Cluster): ReadonlyMap<string, string> {
+  return new Map(cluster.pools.flatMap(hostsOf).map((host) => [nameOf(cluster, host), addressOf(cluster, host)]));
 }
 
 function tryHarmlessEdit(trial: Trial, original: Accepted, edited: Cluster, name: string): void {
@@ -253,9 +277,7 @@ function readIfAccepted(cluster: Cluster, analysis: Analysis): Accepted | undefi
 }
 
 export function readDeployment(cluster: Cluster, trees: readonly NodeTree[]): Deployment {
-  const addresses = new Map(
-    cluster.pools.flatMap(hostsOf).map((host) => [nameOf(cluster, host), addressOf(cluster, host)]),
-  );
+  const addresses = addressesOf(cluster);
   const services = trees.flatMap(({ node, files }) => {
     const contents = new Map(files.map(({ path, kind, content }) => [path, { kind, content: reveal(content) }]));
     return readServices(addresses.get(node) ?? node, contents);

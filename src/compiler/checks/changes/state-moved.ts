@@ -21,6 +21,7 @@ import { findReplacedEnsembles } from "./replaced-ensembles.ts";
 import { findReplacedServers } from "./replaced-servers.ts";
 import { findTakeovers } from "./takeovers.ts";
 import { settingSpan, spanKey } from "../../model/spans.ts";
+import { groupBy } from "../../../support/group-by.ts";
 
 export interface Loss extends Finding {
   /** The name of the daemon. */
@@ -68,11 +69,16 @@ ensemble main on m[1..3] { dataDir = "/data/zookeeper" }
       yield* findZkLosses(role, cluster, previous);
       const moves = role.members.flatMap((member) => {
         const before = previousService(member, previous);
-        const [moved] = before === undefined ? [] : movedDirectories(member, before);
-        if (moved === undefined) return [];
+        // Without `dataLogDir`, the log moves with `dataDir`, so each directory is reported once.
+        const byOrigin = groupBy(before === undefined ? [] : movedDirectories(member, before), ({ from }) => from);
         // A rollout moves state only within one service. Renaming the role of an additional instance creates a new service.
         const movable = role.target.rollout.drained !== true && before?.instance === role.instance;
-        return [{ member, span: settingSpan(settingOf(member, moved.option), role), movable, ...moved }];
+        return Array.from(byOrigin.values(), ([moved]) => ({
+          member,
+          span: settingSpan(settingOf(member, moved.option), role),
+          movable,
+          ...moved,
+        }));
       });
       const merged = mergeNodes(moves, (move) => `${spanKey(move.span)} ${move.option} ${move.from} ${move.movable}`);
       for (const { option, from, span, nodes, movable } of merged) {

@@ -29,6 +29,7 @@ test("transaction logs are in `dataDir` by default, and move separately", () => 
   const swapped = cluster('{ dataDir = "/logs"  dataLogDir = "/data" }');
   expect(messages(code, swapped, { previous: apart })).toEqual([
     "the state of ensemble main on m1, m2 and m3 must be moved from /data; `mesosc apply` does that",
+    "`version-2/log.*` of ensemble main on m1, m2 and m3 must be moved from /logs; `mesosc apply` does that",
   ]);
 });
 
