@@ -48,7 +48,8 @@ export function declareMissing(diagnostic: Diagnostic, own: AnalyzedFile, isShar
   return findMissing(diagnostic, own).map(({ kind, lines, otherEdit }): Fix => ({
     title: `Declare ${lines.map((line) => `\`${line.replace(/ $/, " …")}\``).join(", ")}`,
     edits: [insert(kind, lines, file, analysis), ...(otherEdit === undefined ? [] : [otherEdit])],
-    ...(lines.some((line) => line.endsWith(" ")) && { isUnfinished: true }),
+    // A new cluster block lacks `os`.
+    ...((kind === "cluster" || lines.some((line) => line.endsWith(" "))) && { isUnfinished: true }),
   }));
 }
 
