@@ -324,7 +324,7 @@ features:
         help: get metrics from `mesosc status --format prometheus` instead, or upgrade to a newer tarball
       - when: { packaging: [debian] }
         why: Debian's package lacks the Prometheus library
-        help: get metrics from `mesosc status --format prometheus` instead, or use `packaging = tarball`
+        help: get metrics from `mesosc status --format prometheus` instead, or use `packaging = tarball` and name its version
       - when: { packaging: [kafka, confluent] }
         unless: { option: CLASSPATH }
         why: Kafka's distributions lack the Prometheus library

@@ -125,7 +125,7 @@ function addSyncStatements(text: string, source: string): string {
   const statement = choosesInstallation.test(source)
     ? "forceSnapshotSync = true"
     : "packaging = tarball  version = 3.9.7";
-  return text.replaceAll(/^ensemble \S+ +on [^#\n]*(?:$|\}(?= +#))/gm, (line) => appendToRole(line, statement));
+  return text.replaceAll(/^ensemble \S+ +on [^#\n]*[^#\s]/gm, (line) => appendToRole(line, statement));
 }
 
 /** In a block, a blank line keeps the statement out of the alignment of the settings below it. */

@@ -24,6 +24,7 @@ ensemble main on m[1..3] {
   serverCnxnFactory       = org.apache.zookeeper.server.NettyServerCnxnFactory
   ssl.keyStore.location   = "/etc/zookeeper/key.pem"
   ssl.trustStore.location = "/etc/zookeeper/ca.pem"
+  user                    = zookeeper
   peer_users { quorum = secret("env:QUORUM_PASSWORD") }
 }`,
   good: ["= 0", "= 2181"],

@@ -19,9 +19,12 @@ With \`jar\`, Java takes the class path and the main class from the file's manif
 
 \`ZooKeeperServerMain\` always starts a standalone server. In an ensemble, each server would accept writes to its own copy of the data.`,
   bad: `
-ensemble main on m[1..3] { packaging = custom }
-                                       ^^^^^^ no class path`,
-  good: ["custom", 'custom  jvm { classpath = ["/opt/zk/lib/*"] }'],
+ensemble main on m[1..3] {
+  user      = zookeeper
+  packaging = custom
+              ^^^^^^ no class path
+}`,
+  good: ["custom", 'custom\n  jvm { classpath = ["/opt/zk/lib/*"] }'],
   *checkRole({ members }) {
     for (const member of members) yield* problemsOf(member);
   },
