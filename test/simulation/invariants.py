@@ -55,6 +55,10 @@ class Watch:
         """When each host reported a healthy service, unless a later report contradicts that."""
         self.checks: dict[Host, Action] = {}
         """The last health check of each host that a step or a checkpoint has probed."""
+        self.checked_at: dict[Host, float] = {}
+        """The time of each host's last health check."""
+        self.before_downtime: dict[Quorum, dict[Host, float]] = {}
+        """`checked_at`, as it was when an announced downtime began."""
         self.gathered: dict[Host, Action] = {}
         self.last_check = self.action()
         """The last health check of any host, or of the cluster."""
@@ -102,13 +106,20 @@ class Watch:
                 self.responsible[each] = self.action()
         is_removed = not any(group.service == service.name for group in self.run.project.plan.groups)
         session.has_ended_quorum = model in quorums and not model.has_quorum()
-        if session.has_ended_quorum and not (announces_downtime(step) or is_removed):
+        if session.has_ended_quorum and announces_downtime(step):
+            self.before_downtime.setdefault(model, dict(self.checked_at))
+        elif session.has_ended_quorum and not is_removed:
             message = f"stopping {subject} took away the quorum, in: {step.text}"
             violate("unannounced downtime", message, None if self._has_stale_facts(step) else self.action())
 
     def _has_failing_leader(self, model: Quorum) -> bool:
         """Such a leader is about to exit, whatever the run does."""
         return any(each.process.leader is each and self.world.defect_of(each) == "lead" for each in model.members())
+
+    def _was_overtaken(self, model: Quorum) -> bool:
+        """Whether a host failed after the last check that preceded an announced downtime. The run then only has to stop safely."""
+        checks = self.before_downtime.get(model, {}).items()
+        return any(self.world.struck_at.get(host.name, -1) >= time for host, time in checks)
 
     def _has_stale_facts(self, step: Step) -> bool:
         times = [self.healthy_at.get(self.run.host(node), self.clock.now) for node in step.needs_of]
@@ -131,7 +142,9 @@ class Watch:
             violate("foreign data", f"{subject} joins with the data of another cluster", self.action())
         if service.process and service.process.is_manual and not session.shell.predecessor_pid(service):
             violate("foreign process", f"{subject} got new files, although another process has its port", self.action())
-        for text, earlier, pid in self.restarted if step.wait == "each" else ():
+        # Starting a new member disrupts nothing, so no failure can spread to it.
+        is_new = step.is_fresh(service.host.name) and not service.pid
+        for text, earlier, pid in self.restarted if step.wait == "each" and not is_new else ():
             is_watched = text == step.text and isinstance(self.world.model(earlier), Quorum)
             if is_watched and earlier.pid != pid:
                 message = f"{subject} was changed, although it had failed on {earlier.host.name}"
@@ -211,7 +224,7 @@ class Watch:
             self.gathered[host] = self.last_check
             self.reached.update([host] if reply else ())
         if session.name in PROBING:
-            self.checks[host] = self.last_check
+            self.checks[host], self.checked_at[host] = self.last_check, self.clock.now
             self.healthy_at.pop(host, None)
             if reply and any(" status " in line and line.endswith(HEALTHY) for line in reply.lines):
                 self.healthy_at[host] = self.clock.now
@@ -232,7 +245,8 @@ class Watch:
             # A failed run doesn't wait for a daemon that its former supervisor has just started again.
             if run.status != 0 and "has started it again" in run.output and not model.has_quorum():
                 self.clock.sleep(10)
-            if not model.has_quorum() and any(group.service == model.name for group in run.project.plan.groups):
+            is_planned = any(group.service == model.name for group in run.project.plan.groups)
+            if is_planned and not model.has_quorum() and not (run.status != 0 and self._was_overtaken(model)):
                 violate("endless downtime", f"the run has left {model.name} without a quorum", action)
         if run.status == 0 and not run.flags.check and not run.flags.limit and "Still to do" not in run.output:
             self._check_success()

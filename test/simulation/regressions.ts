@@ -1000,6 +1000,25 @@ export const regressions: readonly Regression[] = [
       "masters with agents / check with apply / leader 11 / s3 hangs before the test_connections on s3 in the restart of mesos-master on s1 in the reaction / repeat",
     ],
   },
+  // A host failed just after the last check before an announced downtime, which only requires a safe stop.
+  {
+    scenarios: [
+      "an upgrade from 3.4: 3 stay, 3 join, 3 leave first / plan with apply / leader 10 / s2 rejects-probes after the probe on s3 in the restart of zookeeper / revert",
+      "servers of 3.4: s1 j1 p1 d1 d2 n1 / plan / leader 5 / p1 is-started-by-hand before the probe on d1 in the restart of zookeeper / stale-revert",
+    ],
+  },
+  // A new member started just after another one had failed, which disrupts nothing.
+  {
+    scenarios: [
+      "no TLS any more: s1 j1 p1 d1 d2 n1 / restart / leader 2 / j1 is-stopped before the probe on n1 in the start of zookeeper / recompile",
+    ],
+  },
+  // The operator didn't follow the advice to update a stale checkout.
+  {
+    scenarios: [
+      "removal, servers: 3 stay, 0 join, 0 leave / no-state / leader 5 / s1 lacks-software at the start / stale-revert",
+    ],
+  },
 ];
 
 export const restoreRegressions: readonly Regression[] = [

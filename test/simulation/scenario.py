@@ -280,6 +280,8 @@ class Simulation:
         if fault.kind != INTERRUPTION:
             self.world.last_fault = self.world.clock.now
         host = self.world.host(fault.victim) if fault.victim else None
+        if fault.victim:
+            self.world.struck_at[fault.victim] = self.world.clock.now
         self.world.has_other_faults |= fault.kind not in FROM_THE_START
         FAULTS[fault.kind](self, host)
 
@@ -340,10 +342,10 @@ class Simulation:
                     flags, source, operator.postponed = Flags(), operator.postponed, ""
                     operator.compile(source)
                 elif operator.source != self.change.after and (
-                    run.advised("unsafe")
+                    run.advised("unsafe", "adopt")
                     or re.search("own cluster file|Roll out the previous cluster file", run.output)
                 ):
-                    # The revert is blocked, or requires several rollouts.
+                    # The revert is blocked, requires several rollouts, or comes from a checkout that has to be updated.
                     operator.postponed = ""
                     operator.compile(self.change.after)
                 else:

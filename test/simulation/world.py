@@ -35,6 +35,8 @@ class World:
         """For each action that an unobservable fault excuses, the first invariant that it has violated."""
         self.faults = 0
         self.last_fault = 0.0
+        self.struck_at: dict[str, float] = {}
+        """The time of each host's last fault."""
         self.injected: set[str] = set()
         """The kinds of the faults so far."""
         self.has_other_faults = False
