@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { compile } from "../src/surfaces/library/api.ts";
 import { median, medianRatio, printRatio, printRow } from "./measure.ts";
+import { sized } from "./size.ts";
 
 interface Shape {
   readonly name: string;
@@ -16,14 +17,14 @@ interface Shape {
 }
 
 /** The average length of a full log with the default `snapCount`. */
-const transactions = 75_000;
+const transactions = sized(75_000, 500);
 
 const zookeeperJar = "/usr/share/java/zookeeper.jar";
 const serverClass = "org.apache.zookeeper.server.ZooKeeperServerMain";
 
 const shapes: readonly Shape[] = [
-  { name: "mostly a snapshot", znodes: 890_000, transactionBytes: 1024 },
-  { name: "mostly a log", znodes: 22_000, transactionBytes: 13_900 },
+  { name: "mostly a snapshot", znodes: sized(890_000, 500), transactionBytes: 1024 },
+  { name: "mostly a log", znodes: sized(22_000, 500), transactionBytes: 13_900 },
 ];
 
 interface Measurement {
@@ -38,7 +39,7 @@ if (process.getuid?.() !== 0 || !["/usr/bin/time", "/usr/bin/javac", zookeeperJa
   console.log("SKIPPED: needs root, GNU time, a JDK and Debian's ZooKeeper");
   process.exit();
 }
-const rounds = Number(process.argv[2] ?? 5);
+const rounds = Number(process.argv[2] ?? sized(5, 1));
 // On a disk, because a backup waits until its archive is durable.
 const folder = mkdtempSync(join(tmpdir(), "mesosc-bench-"));
 process.on("exit", () => rmSync(folder, { recursive: true, force: true }));

@@ -1,7 +1,9 @@
 // Generates cluster files of any size for the benchmarks.
+import { sized } from "./size.ts";
 
 /** The number of masters, and the number of agents in each rack. */
-function sizesOf(nodes: number): { masters: number; racks: readonly number[] } {
+function sizesOf(usual: number): { masters: number; racks: readonly number[] } {
+  const nodes = sized(usual, 6);
   const masters = nodes < 20 ? 3 : 5;
   const agents = nodes - masters;
   const count = Math.ceil(agents / 200);
@@ -140,7 +142,7 @@ export function inventoryOf(nodes: number): object {
  */
 export function agentsWithFirewall(count: number, distance: 1 | 2): string {
   const agents = Array.from(
-    { length: count },
+    { length: sized(count, 3) },
     (_, index) => `node a${index + 1} at 10.1.${Math.floor(index / 125)}.${1 + distance * (index % 125)}`,
   );
   return `cluster bench { os = debian12  firewall = nftables  versions { mesos = 1.11.0 } }
@@ -160,7 +162,7 @@ client operators at 10.9.0.0/24 { uses = [masters] }
  */
 export function clientNetworks(count: number, variant: number): string {
   const networks = Array.from(
-    { length: count },
+    { length: sized(count, 3) },
     (_, index) => `${10 + variant}.${index >> 7}.${2 * (index & 127)}.0/24`,
   );
   return `cluster bench { os = debian12  firewall = nftables }
@@ -173,7 +175,7 @@ client app at ${networks.join(",\n  ")} { zk = main/app }
 /** Each agent has its own role, and takes five lines. */
 export function rolesOf(agents: number): string {
   const own = Array.from(
-    { length: agents },
+    { length: sized(agents, 3) },
     (_, index) => `node n${index + 1} at 10.1.${index >> 7}.${1 + (index & 127)}
 agents a${index + 1} on n${index + 1} {
   work_dir = "/var/lib/mesos"
@@ -218,7 +220,7 @@ masters on master[1..5] {
 
 framework marathon on master[1..3] { mesos_user = nobody }
 `;
-  const numbers = Array.from({ length: racks }, (_, index) => index + 1);
+  const numbers = Array.from({ length: sized(racks, 4) }, (_, index) => index + 1);
   return {
     "cluster.mesos": main,
     ...Object.fromEntries(numbers.map((rack) => [`racks/rack${rack}.mesos`, rackOf(rack, nodes)])),

@@ -12,9 +12,10 @@ import {
   type Range,
 } from "vscode-languageserver/node";
 import { racksOf } from "./cluster.ts";
+import { sized } from "./size.ts";
 
-const warmUp = 20;
-const measured = 100;
+const warmUp = sized(20, 1);
+const measured = sized(100, 2);
 
 /** The 95th percentile of the milliseconds from a keystroke to its diagnostics, without the server's debounce delay. */
 export async function measureKeystrokes(mesosc: string, folder: string, racks: number): Promise<number> {

@@ -1,6 +1,7 @@
 // Measures commands from the outside, and prints the results as a table.
 import { spawnSync, type SpawnSyncOptions, type SpawnSyncReturns } from "node:child_process";
 import { join } from "node:path";
+import { isSmallest, sized } from "./size.ts";
 
 type Options = SpawnSyncOptions & { readonly status?: number };
 
@@ -46,7 +47,8 @@ export async function alternate<Name extends string>(
 ): Promise<Record<Name, number[]>> {
   const names = Object.keys(measurements) as Name[];
   const times = Object.fromEntries(names.map((name): [Name, number[]] => [name, []])) as Record<Name, number[]>;
-  for (let round = 0; round < rounds; round++) for (const name of names) times[name].push(await measurements[name]());
+  for (let round = 0; round < sized(rounds, 1); round++)
+    for (const name of names) times[name].push(await measurements[name]());
   return times;
 }
 
@@ -60,6 +62,7 @@ export function medianRatio(times: readonly number[], baseline: readonly number[
 }
 
 export function printRow(name: string, value = "", ratio = "", target = "", verdict = ""): void {
+  if (isSmallest) return console.log(verdict.startsWith("SKIPPED") ? `${name}: ${verdict}` : name);
   console.log(
     `${name.padEnd(50)}${value.padStart(11)}${ratio.padStart(10)}${target.padStart(11)}   ${verdict}`.trimEnd(),
   );

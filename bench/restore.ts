@@ -4,8 +4,9 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { median, medianRatio, printRatio, printRow } from "./measure.ts";
+import { sized } from "./size.ts";
 
-const rounds = Number(process.argv[2] ?? 5);
+const rounds = Number(process.argv[2] ?? sized(5, 1));
 const mesosc = join(import.meta.dirname, "../dist/mesosc.js");
 // On a disk, because a restore waits until its data is durable.
 const folder = mkdtempSync(join(tmpdir(), "mesosc-bench-"));
@@ -35,8 +36,8 @@ cd /srv
 rm -rf /etc/fstab /var/lib/mesosc
 id zookeeper >/dev/null 2>&1 || useradd zookeeper
 mkdir -p files/{data,log}/version-2 stopped unverified
-head -c 950M /dev/urandom >files/data/version-2/snapshot.100000001
-head -c 74M /dev/urandom >files/log/version-2/log.100000001
+head -c ${sized(950, 5)}M /dev/urandom >files/data/version-2/snapshot.100000001
+head -c ${sized(74, 1)}M /dev/urandom >files/log/version-2/log.100000001
 printf '%s\\n' format=1 daemon=zookeeper cluster=bench ensemble=main node=zk version=3.8.0 zxid=0x100000002 \\
   time=2026-01-01T00:00:00Z reason=manual >files/backup.properties
 (cd files && sha256sum backup.properties */version-2/* >SHA256SUMS && tar -cf ../backup.tar backup.properties */version-2/* SHA256SUMS)

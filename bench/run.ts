@@ -19,6 +19,7 @@ import { measureKeystrokes } from "./editor.ts";
 import { alternate, median, medianRatio, peakMemory, printRatio, printRow, time, timeAndMemory } from "./measure.ts";
 import { layouts, zooCfg } from "./plain-files.ts";
 import { previousRelease, programOf } from "./release.ts";
+import { sized } from "./size.ts";
 
 const project = join(import.meta.dirname, "..");
 
@@ -190,7 +191,7 @@ function measurePlainHosts(): void {
   for (const [name, filesOf] of Object.entries(layouts)) {
     const measure = (hosts: number): ReturnType<typeof timeAndMemory> => {
       const folder = removed(join(scratch, "hosts"));
-      for (const [path, text] of Object.entries(filesOf(hosts))) {
+      for (const [path, text] of Object.entries(filesOf(sized(hosts, 6)))) {
         mkdirSync(dirname(join(folder, path)), { recursive: true });
         writeFileSync(join(folder, path), text);
       }
@@ -279,7 +280,7 @@ async function measurePlan(): Promise<void> {
 /** Half of the unrelated files are next to the cluster file, so Git has to list them. */
 async function measureSince(): Promise<void> {
   const repository = join(scratch, "repository");
-  for (let index = 0; index < 30_000; index++) {
+  for (let index = 0; index < sized(30_000, 10); index++) {
     const directory = index % 2 === 0 ? repository : join(repository, "other", String(index % 300));
     mkdirSync(directory, { recursive: true });
     writeFileSync(join(directory, `file${index}`), `file ${index}\n`);

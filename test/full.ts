@@ -26,7 +26,8 @@ async function runPart(part: Part, seed: string, hasLog: boolean): Promise<PartR
     // An empty value selects the simulators.
     ...(part.usesRealMesos === true ? {} : { MESOSC_DAEMONS: "" }),
     FUZZ: part.isSeeded === true ? seed : undefined,
-    NO_SKIP: "1",
+    // Vitest counts the tests that aren't samples as skipped.
+    NO_SKIP: part.samples === undefined ? "1" : undefined,
     SCENARIO_OUTPUT: folder,
     TEST_REPORT: report,
   };
@@ -38,7 +39,7 @@ async function runPart(part: Part, seed: string, hasLog: boolean): Promise<PartR
   await once(child, "exit");
   if (log !== "inherit") closeSync(log);
   const minutes = (Date.now() - start) / 60_000;
-  const result = readResult(report, { name: part.name, exitCode: child.exitCode, minutes });
+  const result = readResult(report, { name: part.name, exitCode: child.exitCode, minutes }, part.samples);
   console.log(summaryOf([result]));
   return result;
 }
@@ -54,8 +55,8 @@ function prepare(): void {
 
 function listParts(listed: readonly Part[]): string {
   const width = Math.max(...listed.map(({ name }) => name.length));
-  const row = (part: Part): string =>
-    `${part.name.padEnd(width)}  ${releaseCheck.includes(part) ? "release" : "area   "}  ${part.contents}`;
+  const selector = (part: Part): string => (releaseCheck.includes(part) ? "release" : part.area ? "area" : "name");
+  const row = (part: Part): string => `${part.name.padEnd(width)}  ${selector(part).padEnd(7)}  ${part.contents}`;
   return listed.map(row).join("\n");
 }
 

@@ -5,13 +5,14 @@ import { join } from "node:path";
 import type { Lab } from "../../test/e2e/boot/lab.ts";
 import { runInBackground } from "../../test/e2e/boot/run-in-background.ts";
 import { findProgram } from "../../test/helpers/installed.ts";
+import { sized } from "../size.ts";
 
 /** In milliseconds. On a few cores, deploying a hundred hosts can take longer than a test may. */
 const scriptTimeout = 30 * 60_000;
 
 const playbook = "ansible-playbook -i out/inventory.yml out/rollout.yml";
 
-export const roundCount = Number(process.env["ROUNDS"] ?? 3);
+export const roundCount = Number(process.env["ROUNDS"] ?? sized(3, 1));
 
 /** A part can take minutes, so it reports its progress on standard error. */
 export function printProgress(text: string): void {

@@ -5,8 +5,9 @@ import { closeLabs, openLab, type Lab } from "../../test/e2e/boot/lab.ts";
 import { packagedTrees, versionsInUse } from "../../test/e2e/boot/packages.ts";
 import { openController, roundCount, sshTrue } from "./controller.ts";
 import { startLightHosts } from "./light-host.ts";
+import { sized } from "../size.ts";
 
-export const hostCount = Number(process.env["HOSTS"] ?? 100);
+export const hostCount = Number(process.env["HOSTS"] ?? sized(100, 3));
 
 /** In seconds. The hosts share the processors with the controller, so their CPU time is part of the elapsed time. */
 export interface Times {

@@ -15,8 +15,9 @@ import {
   type Driver,
 } from "./controller.ts";
 import { startLightHosts } from "./light-host.ts";
+import { sized } from "../size.ts";
 
-export const agentCount = Number(process.env["AGENTS"] ?? 100);
+export const agentCount = Number(process.env["AGENTS"] ?? sized(100, 3));
 
 const network = "10.83.0";
 

@@ -2,6 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import type { JsonTestResults } from "vitest/node";
+import { patternOf, type Sample } from "../levels.ts";
 
 const root = join(import.meta.dirname, "../..");
 
@@ -19,21 +20,25 @@ export interface PartResult extends PartRun {
   readonly skipped: readonly string[];
 }
 
-/** If Vitest crashed, there is no report. */
-export function readResult(report: string, run: PartRun): PartResult {
+/** If Vitest crashed, there is no report. With `samples`, other tests don't count, and a sample that doesn't exist has failed. */
+export function readResult(report: string, run: PartRun, samples?: readonly Sample[]): PartResult {
   const files = existsSync(report) ? (JSON.parse(readFileSync(report, "utf8")) as JsonTestResults).testResults : [];
   let passed = 0;
   const failed: string[] = [];
   const skipped: string[] = [];
   for (const file of files) {
     const path = relative(root, file.name);
-    const tests = file.assertionResults;
+    const tests = file.assertionResults.filter(({ fullName }) => !samples || patternOf(samples).test(fullName));
     if (file.status === "failed" && !tests.some(({ status }) => status === "failed")) failed.push(path);
     for (const { status, fullName } of tests) {
       if (status === "passed") passed++;
       else (status === "failed" ? failed : skipped).push(`${path} > ${fullName}`);
     }
   }
+  const names = files.flatMap((file) => file.assertionResults.map(({ fullName }) => fullName));
+  for (const sample of samples ?? [])
+    if (!names.some((name) => patternOf([sample]).test(name)))
+      failed.push(`${sample.file} has no test "${sample.title}"`);
   return { ...run, passed, failed, skipped };
 }
 

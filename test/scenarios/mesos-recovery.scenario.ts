@@ -8,7 +8,6 @@ import { installRealMesos } from "../e2e/boot/packages.ts";
 import { mainProcess } from "../e2e/boot/services.ts";
 import { serveSsh } from "../e2e/boot/ssh.ts";
 import { lacks, rollouts } from "../helpers/needs.ts";
-import { currentRun } from "../helpers/test-run.ts";
 import { agentService, contractVersions, mesosRoot } from "../integration/simulators/real-daemons.ts";
 import { assertFailed, assertSucceeded } from "./harness/assertions.ts";
 import type { Result } from "./harness/checkout.ts";
@@ -20,6 +19,7 @@ import { createLog } from "./harness/report.ts";
 import { scriptCommand, startInLab } from "./harness/scripts.ts";
 import { command, endedTasks, runningTasks, type Task } from "./mesos/tasks.ts";
 import { unwrapped } from "../helpers/status-output.ts";
+import { workerFolder } from "./harness/worker-folder.ts";
 
 interface Settings {
   readonly on: readonly HostName[];
@@ -115,7 +115,7 @@ describe.skipIf(mesosRoot === undefined || lacks(...rollouts, "curl", "nft"))("t
     };
     await shell(z5, "systemctl stop ssh-of-the-test");
     const refused = await rollOut(change);
-    await serveSsh(currentRun().folders[0], [z5]);
+    await serveSsh(workerFolder(), [z5]);
     assertFailed(refused);
     expect(refused.output).toContain("z5 can't be reached, but is still registered");
     expect(await activeAgents()).toBe(2);
@@ -283,7 +283,7 @@ describe.skipIf(mesosRoot === undefined || lacks(...rollouts, "curl", "nft"))("t
     assertFailed(refused);
     expect(refused.output).toContain("z5 can't be reached, but is still registered");
     expect(await activeAgents()).toBe(2);
-    await serveSsh(currentRun().folders[0], [z5]);
+    await serveSsh(workerFolder(), [z5]);
     assertSucceeded(await rollOut(change, `--set clients_updated=all ${defaultTimeout}`));
     assertSucceeded(await checkout.run("mesosc status prod.mesos --timeout 20"), "status");
     expect(endedTasks(before)).toEqual([]);

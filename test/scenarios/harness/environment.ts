@@ -2,7 +2,6 @@
 import { execFileSync } from "node:child_process";
 import { appendFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { currentRun } from "../../helpers/test-run.ts";
 import { openLab, type Lab } from "../../e2e/boot/lab.ts";
 import { makeNodes, type Node } from "../../e2e/boot/node.ts";
 import { serveSsh } from "../../e2e/boot/ssh.ts";
@@ -11,6 +10,7 @@ import { blankTrees, type Trees } from "../../e2e/boot/trees.ts";
 import { openCheckout, type Checkout, type Controller } from "./checkout.ts";
 import { addresses, controllerAddress, labTarball, type HostName } from "./cluster-files.ts";
 import { unpackTarball } from "./tarballs.ts";
+import { workerFolder } from "./worker-folder.ts";
 
 export interface Environment extends Controller {
   /** All hosts, including those that are off. */
@@ -54,7 +54,7 @@ export async function openEnvironment(
   await install?.(trees.folder, Object.keys(addresses).slice(0, hostCount));
   const hosts = await makeNodes(lab, trees, addresses);
   // Every scenario uses the same path, so that a restored checkout hasn't moved.
-  const checkouts = join(currentRun().folders[0], "checkouts");
+  const checkouts = join(workerFolder(), "checkouts");
   const folder = join(checkouts, "operator");
   const diskOf = (name: string): string => join(lab.layers, name, "upper");
   const disks = Object.keys(hosts).map((name) => [name, diskOf(name)] as const);
@@ -67,7 +67,7 @@ export async function openEnvironment(
 
   async function boot(...booted: readonly Node[]): Promise<Readonly<Record<string, string>>> {
     await Promise.all(booted.map((host) => host.boot()));
-    return serveSsh(currentRun().folders[0], booted);
+    return serveSsh(workerFolder(), booted);
   }
 
   const sshVariables = await boot(...Object.values(hosts).slice(0, hostCount));
@@ -83,7 +83,7 @@ export async function openEnvironment(
       return clone;
     },
     snapshot() {
-      const archives = mkdtempSync(join(currentRun().folders[0], "snapshot-"));
+      const archives = mkdtempSync(join(workerFolder(), "snapshot-"));
       for (const [name, path] of parts) archive(path, join(archives, name));
       return archives;
     },
@@ -93,7 +93,7 @@ export async function openEnvironment(
 
 /** Lets the controller resolve the hosts' names. The mount exists only in the lab. */
 async function resolveHostNames(lab: Lab): Promise<void> {
-  const file = join(currentRun().folders[0], "hosts");
+  const file = join(workerFolder(), "hosts");
   writeFileSync(file, `127.0.0.1 localhost\n${hostNames}`);
   const { status, stderr } = await lab.run("mount", "--bind", file, "/etc/hosts");
   if (status !== 0) throw new Error(stderr);

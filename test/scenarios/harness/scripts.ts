@@ -3,9 +3,9 @@ import { spawn, type ChildProcess, type SpawnOptions } from "node:child_process"
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { buildSync } from "esbuild";
-import { currentRun } from "../../helpers/test-run.ts";
 import type { Lab } from "../../e2e/boot/lab.ts";
 import { isRunning } from "../../e2e/boot/run-in-background.ts";
+import { workerFolder } from "./worker-folder.ts";
 
 /** The command that runs a script, which is bundled on first use. */
 export function scriptCommand(
@@ -21,7 +21,7 @@ export function scriptCommand(
     | "watch-mesos"
     | "scheduler",
 ): [string, string] {
-  const outfile = join(currentRun().folders[0], `${name}.mjs`);
+  const outfile = join(workerFolder(), `${name}.mjs`);
   const entryPoints = [join(import.meta.dirname, "../scripts", `${name}.ts`)];
   if (!existsSync(outfile)) buildSync({ entryPoints, outfile, bundle: true, platform: "node", format: "esm" });
   return [process.execPath, outfile];

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import glob from "fast-glob";
 import { expect, test } from "vitest";
-import { ciRun, npmTest, parts, releaseCheck, type Selection } from "../../levels.ts";
+import { ciRun, npmTest, parts, releaseCheck, samplesPart, type Selection } from "../../levels.ts";
 
 const root = join(import.meta.dirname, "../../..");
 const read = (path: string): string => readFileSync(join(root, path), "utf8");
@@ -111,7 +111,12 @@ test("each pattern matches a file", () => {
 });
 
 test("each part is either in the release check, or has an area", () => {
-  expect(parts.filter(({ area = [] }) => area.length === 0)).toEqual(releaseCheck);
+  expect(parts.filter(({ area = [] }) => area.length === 0)).toEqual([...releaseCheck, samplesPart]);
+});
+
+test("each other part has a sample among its own files", () => {
+  const lacking = parts.filter((part) => !filesOf(part).includes(`test/${part.sample?.file}.ts`));
+  expect(lacking.map(({ name }) => name)).toEqual([samplesPart.name]);
 });
 
 test("the area of a part has the pages whose commands it runs", () => {
