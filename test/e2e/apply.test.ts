@@ -1,5 +1,5 @@
 // `mesosc apply` and `mesosc restore` on three ZooKeeper servers, without Ansible, while a client writes.
-import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, it } from "vitest";
 import { runInBash, type Session } from "../helpers/console.ts";
@@ -13,6 +13,7 @@ import { serveSsh } from "./boot/ssh.ts";
 import { onTerminal } from "./boot/terminal.ts";
 import { blankTrees } from "./boot/trees.ts";
 import { keepWriting, type Written } from "./boot/writer.ts";
+import { writeCluster } from "../helpers/folder.ts";
 
 const addresses = { zk1: "10.79.0.1", zk2: "10.79.0.2", zk3: "10.79.0.3" };
 const apply = 'mesosc apply --ssh-config "$SSH_CONFIG"';
@@ -33,7 +34,7 @@ ensemble main on zk* {
   jvm { ${jvm} }
   backup { to = "/var/backups/zookeeper" }
 }`;
-    writeFileSync(join(checkout, "prod.mesos"), source);
+    writeCluster(join(checkout, "prod.mesos"), source);
   }
 
   const run = (command: string): Promise<string> => runInBash(`${command}; echo "exit $?"`, session);

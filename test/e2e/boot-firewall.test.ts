@@ -12,6 +12,7 @@ import { outputOf } from "./boot/services.ts";
 import { serveSsh } from "./boot/ssh.ts";
 import { sysvinitPackages, withSysvinit } from "./boot/sysvinit.ts";
 import { blankTrees } from "./boot/trees.ts";
+import { writeCluster } from "../helpers/folder.ts";
 
 const packages = lacks(...bootedHosts, "java", "zookeeper", "openssh", "python3", "insserv", "nft")
   ? undefined
@@ -49,7 +50,7 @@ ensemble main on zk1 {
 }
 client operators at 10.75.0.254 { uses = [main] }
 `;
-    writeFileSync(join(folder, "prod.mesos"), source);
+    writeCluster(join(folder, "prod.mesos"), source);
   }
 
   async function mesosc(command: string, succeeds = true): Promise<string> {

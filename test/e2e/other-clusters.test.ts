@@ -9,6 +9,7 @@ import { openLab } from "./boot/lab.ts";
 import type { Node } from "./boot/node.ts";
 import { outputOf } from "./boot/services.ts";
 import { blankTrees } from "./boot/trees.ts";
+import { writeCluster } from "../helpers/folder.ts";
 
 const addresses = { old1: "10.78.0.1", lab1: "10.78.0.2" };
 
@@ -39,7 +40,7 @@ describe.skipIf(lacks(...rollouts))("the playbook", () => {
   let session: Session;
 
   function rollOut(name: string, text: string, options = ""): Promise<string> {
-    writeFileSync(join(folder, `${name}.mesos`), text);
+    writeCluster(join(folder, `${name}.mesos`), text);
     return runInBash(
       `mesosc compile ${name}.mesos -o out-${name}/ --format ansible && ansible-playbook -i out-${name}/inventory.yml ${options} out-${name}/rollout.yml`,
       session,
@@ -61,15 +62,15 @@ describe.skipIf(lacks(...rollouts))("the playbook", () => {
   it("gives each cluster its own files if a company-wide playbook imports both", async () => {
     const play = (name: string) => `- ansible.builtin.import_playbook: out-${name}/rollout.yml\n`;
     writeFileSync(join(folder, "site.yml"), play("old") + play("lab"));
-    writeFileSync(join(folder, "old.mesos"), cluster("old", "old1"));
-    writeFileSync(join(folder, "lab.mesos"), cluster("lab", "lab1").replace("tickTime = 500", "tickTime = 800"));
+    writeCluster(join(folder, "old.mesos"), cluster("old", "old1"));
+    writeCluster(join(folder, "lab.mesos"), cluster("lab", "lab1").replace("tickTime = 500", "tickTime = 800"));
     const compile = "for name in old lab; do mesosc compile $name.mesos -o out-$name/ --format ansible || exit; done";
     const playbook = "ansible-playbook -i out-old/inventory.yml -i out-lab/inventory.yml site.yml";
     expect(await runInBash(`${compile}; ${playbook} --check && ${playbook}`, session)).not.toMatch(/failed=[1-9]/);
     const tick = (node: Node) => outputOf(node, "grep", "tickTime", "/etc/zookeeper/conf/zoo.cfg");
     expect(await Promise.all([nodes.old1, nodes.lab1].map(tick))).toEqual(["tickTime=500", "tickTime=800"]);
     // The services are now running, and have owners.
-    writeFileSync(join(folder, "lab.mesos"), cluster("lab", "lab1").replace("tickTime = 500", "tickTime = 700"));
+    writeCluster(join(folder, "lab.mesos"), cluster("lab", "lab1").replace("tickTime = 500", "tickTime = 700"));
     const before = await stateOf(nodes.old1);
     expect(await runInBash(`${compile}; ${playbook} ${withDowntime}`, session)).not.toMatch(/failed=[1-9]/);
     expect(await tick(nodes.lab1)).toBe("tickTime=700");

@@ -11,6 +11,7 @@ import { outputOf } from "./boot/services.ts";
 import { onTerminal } from "./boot/terminal.ts";
 import { blankTrees } from "./boot/trees.ts";
 import { leaderOf, untilModes } from "./boot/zookeeper.ts";
+import { writeCluster } from "../helpers/folder.ts";
 
 const addresses = { z1: "10.77.0.1", z2: "10.77.0.2", z3: "10.77.0.3", z4: "10.77.0.4" };
 const password = "password-of-the-app";
@@ -45,7 +46,7 @@ describe.skipIf(lacks(...rollouts, "sudo", "util-linux"))("the playbook", () => 
   }
 
   function rollOut(text: string, options: string, exitCode = 0): Promise<string> {
-    writeFileSync(join(folder, "prod.mesos"), text);
+    writeCluster(join(folder, "prod.mesos"), text);
     return run(`${compile} && ${playbook} ${options}`, exitCode);
   }
 
@@ -105,7 +106,7 @@ describe.skipIf(lacks(...rollouts, "sudo", "util-linux"))("the playbook", () => 
 
   it("refuses a stale compile, but runs a copy of the output without Node, and restarts the leader last", async () => {
     const leader = await leaderOf(lab, three);
-    writeFileSync(join(folder, "prod.mesos"), cluster(3, 81));
+    writeCluster(join(folder, "prod.mesos"), cluster(3, 81));
     expect(await run(playbook, 2)).toContain("prod.mesos changed since then");
     const withoutNode = "mkdir bin && ln -s $(type -P ansible-playbook ssh sh) bin && PATH=$PWD/bin";
     const copy = "mkdir copy && cp -a out out.deployed copy && cd copy";
@@ -152,7 +153,7 @@ describe.skipIf(lacks(...rollouts, "sudo", "util-linux"))("the playbook", () => 
   it("stops in order at Ctrl-C, with templated addresses, sudo and vaults", async () => {
     const user = "useradd -m -p '*' deploy; echo 'deploy ALL=(ALL) NOPASSWD: ALL' >/etc/sudoers.d/deploy";
     await Promise.all(three.map((node) => node.run("sh", "-c", user)));
-    writeFileSync(join(folder, "prod.mesos"), cluster(3, 82));
+    writeCluster(join(folder, "prod.mesos"), cluster(3, 82));
     const variables = `ansible_host: "10.77.0.{{ inventory_hostname[1:] }}"
 ansible_user: deploy
 ansible_become: true

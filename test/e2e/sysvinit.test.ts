@@ -1,5 +1,4 @@
 // An ensemble on hosts that boot with the real sysvinit.
-import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, it } from "vitest";
 import { runInBash } from "../helpers/console.ts";
@@ -14,6 +13,7 @@ import { reboot, sysvinitPackages, withSysvinit } from "./boot/sysvinit.ts";
 import { blankTrees } from "./boot/trees.ts";
 import { keepWriting } from "./boot/writer.ts";
 import { untilModes } from "./boot/zookeeper.ts";
+import { writeCluster } from "../helpers/folder.ts";
 
 const addresses = { zk1: "10.76.0.1", zk2: "10.76.0.2", zk3: "10.76.0.3" };
 const packages = lacks(...bootedHosts, "java", "zookeeper", "openssh", "python3", "insserv")
@@ -31,7 +31,7 @@ describe.skipIf(packages === undefined)("sysvinit", () => {
 node zk[1..3] at 10.76.0.[1..3]
 ensemble main on zk* { forceSnapshotSync = true  jvm { heap = 128MB  options = ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"] }  ${settings} }
 `;
-    writeFileSync(join(folder, "prod.mesos"), source);
+    writeCluster(join(folder, "prod.mesos"), source);
   }
 
   async function mesosc(command: string, succeeds = true): Promise<string> {

@@ -1,6 +1,6 @@
 // Analyzes in-memory cluster files the same way as the command line analyzes files on disk.
-import type { Diagnostic, ExampleContext } from "../../src/compiler/diagnostics/code.ts";
-import { applyFix } from "../../src/compiler/diagnostics/fixes.ts";
+import type { Diagnostic, Edit, ExampleContext, Fix } from "../../src/compiler/diagnostics/code.ts";
+import { applyEdits, applyFix } from "../../src/compiler/diagnostics/fixes.ts";
 import type { FindFiles, FoundFile } from "../../src/compiler/link/includes.ts";
 import { readPem } from "../../src/support/pem.ts";
 import { comparingWith } from "../../src/operations/plan/verdict.ts";
@@ -8,8 +8,10 @@ import { recordOf } from "../../src/compiler/record/record-of.ts";
 import type { ClusterRecord } from "../../src/compiler/record/record.ts";
 import { noSettings, type Settings } from "../../src/compiler/settings/settings.ts";
 import type { Targets } from "../../src/compiler/targets/target.ts";
-import { analyze, type Analysis } from "../../src/compiler/analysis.ts";
+import { analyze, type Analysis, type AnalysisInput } from "../../src/compiler/analysis.ts";
 import { definitionValues, linkedBuiltinTargets } from "../../src/compiler/workspace/workspace.ts";
+import type { Source, Span } from "../../src/compiler/text/source.ts";
+import { statementsFor, type Texts } from "./statements.ts";
 
 /** The context of a cluster file: environment variables, other files, definitions and targets. */
 export interface Given extends ExampleContext {
@@ -23,36 +25,20 @@ export interface Given extends ExampleContext {
   readonly date?: string;
   /** Treats all secrets as missing and optional. By default they are required, as in a compile. */
   readonly withoutSecrets?: boolean;
-  /** By default, the codes in `offByDefault` are off. */
   readonly settings?: Settings;
+  /** The errors whose settings statements.ts must not write into the text. With `true`, the text is analyzed as it is. */
+  readonly unstated?: readonly string[] | true;
 }
 
-/** Tests select many old versions, and most of them exist only as tarballs. No test deletes log files, and few set `os` or `firewall`. */
-export const offByDefault = [
-  "authentication-incomplete",
-  "firewall-missing",
+/** The notices about the age of a version, and about the defaults of Mesos, which almost every small cluster gets. */
+export const commonNotices: readonly string[] = [
   "logs-unpruned",
-  "os-assumed",
   "runs-as-root",
-  "sync-undecided",
   "sync-unsafe",
   "tasks-unrestricted",
-  "user-required",
   "version-end-of-life",
-  "version-unpinned",
   "version-vulnerable",
 ];
-
-/** The default settings of tests, with these codes turned on again. */
-export function settingsWith(...codes: readonly string[]): Settings {
-  const off = offByDefault.filter((code) => !codes.includes(code));
-  const severities = new Map<string, "off" | "warning">(off.map((code) => [code, "off"]));
-  // Tests combine each packaging with versions that it lacks.
-  if (!codes.includes("release-unpackaged")) severities.set("release-unpackaged", "warning");
-  return { ...noSettings, severities };
-}
-
-const defaultSettings = settingsWith();
 
 /** A single string is `cluster.mesos`. With several files, the first is the main file. */
 export type Files = string | Readonly<Record<string, string>>;
@@ -62,41 +48,59 @@ export function diagnosticsOf(files: Files, given: Given = {}): readonly Diagnos
   return analysisOf(files, given).diagnostics;
 }
 
-/** A test that may omit `os` may also omit the user of a framework's tasks, which is then written into its text. */
+/** Analyzes the files, after writing the required settings into them. */
 export function analysisOf(files: Files, given: Given = {}): Analysis {
   const texts = typeof files === "string" ? { "cluster.mesos": files } : files;
-  const analysis = analyzeTexts(texts, given);
-  if ((given.settings ?? defaultSettings).severities.get("os-assumed") !== "off") return analysis;
-  const stated = withTaskUsers(texts, analysis);
-  return stated === texts ? analysis : analyzeTexts(stated, given);
+  const edits = given.unstated === true ? [] : statementsFor(inputOf(texts, given), given.unstated ?? []);
+  const input = inputOf(texts, given, edits);
+  const secrets: Given = given.withoutSecrets === true ? {} : given;
+  const record = given.previous === undefined ? given.previousRecord : recordIn(given.previous, secrets);
+  return analyze({ ...input, comparison: record && comparingWith([{ record }]) });
 }
 
-/** Writes `root` as the user of the tasks, wherever the analysis of these texts asks for one. */
-export function withTaskUsers(texts: Readonly<Record<string, string>>, analysis: Analysis): typeof texts {
-  const edits = analysis.diagnostics.flatMap(({ code, fix, span }) => {
-    const setting = code.code === "default-unsafe" ? /`(.* = root)`/.exec(fix?.title ?? "")?.[1] : undefined;
-    const syntax = setting && analysis.cluster?.roles.find((role) => role.span === span)?.syntax;
-    if (!syntax) return [];
-    // At the end of the declaration, the setting moves nothing that a test points to.
-    const end = syntax.block === undefined ? syntax.span.end : syntax.block.span.end - 1;
-    const text = syntax.block === undefined ? ` { ${setting} }` : ` ${setting} `;
-    return { span: { source: syntax.span.source, start: end, end }, text };
-  });
-  if (edits.length === 0) return texts;
-  const stated = [...applyFix({ title: "", edits })].map(([{ name }, text]) => [name, text] as const);
-  return { ...texts, ...Object.fromEntries(stated) };
+/** For a test that lists all diagnostics, and isn't about the common notices. */
+export function specificDiagnosticsOf(files: Files, given: Given = {}): readonly Diagnostic[] {
+  return specificAnalysisOf(files, given).diagnostics;
 }
 
-export function analyzeTexts(texts: Readonly<Record<string, string>>, given: Given): Analysis {
+/** Like `analysisOf`, but its list of diagnostics leaves out the common notices. */
+export function specificAnalysisOf(files: Files, given: Given = {}): Analysis {
+  const analysis = analysisOf(files, given);
+  return { ...analysis, diagnostics: analysis.diagnostics.filter(({ code }) => !commonNotices.includes(code.code)) };
+}
+
+/** The places of the settings that `analysisOf` has written. */
+const statements = new WeakMap<Source, readonly Span[]>();
+
+/** Like `applyFix`, but the result is the test's own text, without the settings that `analysisOf` has written. */
+export function applyToOwnText(fix: Fix): Map<Source, string> {
+  const written = new Set(fix.edits.flatMap(({ span }) => statements.get(span.source) ?? []));
+  const isEdited = ({ source, start, end }: Span): boolean =>
+    fix.edits.some(({ span }) => span.source === source && span.start < end && start < span.end);
+  const removals = [...written].filter((span) => !isEdited(span)).map((span) => ({ span, text: "" }));
+  return applyFix({ ...fix, edits: [...fix.edits, ...removals] });
+}
+
+function sourceOf(name: string, text: string, all: readonly Edit[]): Source {
+  const edits = all.filter(({ span }) => span.source.name === name);
+  const source = { uri: name, name, text: applyEdits({ uri: name, name, text }, edits) };
+  let shift = 0;
+  const spans = edits
+    .toSorted((left, right) => left.span.start - right.span.start)
+    .map(({ span, text: { length } }) => ({ source, start: span.start + shift, end: span.start + (shift += length) }));
+  statements.set(source, spans);
+  return source;
+}
+
+function inputOf(texts: Texts, given: Given, edits: readonly Edit[] = []): AnalysisInput {
   const found = Object.entries(texts).map(([name, text]): FoundFile => ({
     identity: name,
-    source: { uri: name, name, text },
+    source: sourceOf(name, text, edits),
   }));
   const [main] = found;
   if (main === undefined) throw new Error("at least one file is required");
   const secrets: Given = given.withoutSecrets === true ? {} : given;
-  const record = given.previous === undefined ? given.previousRecord : recordIn(given.previous, secrets);
-  return analyze({
+  return {
     main,
     find: findIn(found),
     host: {
@@ -111,10 +115,9 @@ export function analyzeTexts(texts: Readonly<Record<string, string>>, given: Giv
     },
     targets: given.targets ?? linkedBuiltinTargets(),
     targetDiagnostics: [],
-    settings: given.settings ?? defaultSettings,
+    settings: given.settings ?? noSettings,
     needsSecrets: given.withoutSecrets !== true,
-    comparison: record && comparingWith([{ record }]),
-  });
+  };
 }
 
 /** The deployed state of a cluster file, ignoring its errors. */

@@ -11,6 +11,7 @@ import { isFull, runs } from "./fuzz.ts";
 import { packagingSettings, platformNamed, platformsWith, requiredSettings, targets } from "./init.ts";
 import { withEveryLine } from "./every-line.ts";
 import { validCluster } from "./valid-cluster.ts";
+import { productVersions } from "../../src/compiler/targets/facts/product-versions.ts";
 
 export interface Definition {
   /** The cluster file and node, for messages. */
@@ -91,7 +92,8 @@ export function packagedClusters(init: string): readonly (readonly [from: string
       Object.entries(daemon.packagings).flatMap(([packaging, layouts]) => {
         const layout = layouts.findLast(({ families }) => families?.includes(platformNamed(os).family) ?? true);
         if (layout === undefined) return [];
-        const release = daemon.releases.findLast((each) => inVersionRange(layout, each)) ?? "";
+        const releases = productVersions(daemon, layout)?.map((each) => each.release) ?? daemon.releases;
+        const release = releases.findLast((each) => inVersionRange(layout, each)) ?? "";
         const version = layout.ofPlatform === true ? "" : `version = ${release}`;
         const master = daemon.options.has("MESOS_MASTER") ? 'MESOS_MASTER = "10.0.0.1:5050"' : "";
         const block = `{ ${packagingSettings(daemon, packaging)}  ${version}  ${master}  ${requiredSettings(daemon)} }`;
@@ -112,9 +114,12 @@ ${others === "" ? "" : `${others} on x ${block}`}
   );
 }
 
-/** The main file, changed to another operating system and init system. */
+/** The main file, changed to another operating system and init system. It loses the settings that only Debian 12's ZooKeeper needs. */
 function moved(files: Readonly<Record<string, string>>, os: string, init: string): string {
-  const text = (Object.values(files)[0] ?? "").replaceAll(/\b(?:os|init)\s*=\s*[\w.]+/g, "");
+  const text = (Object.values(files)[0] ?? "").replaceAll(
+    /\b(?:os|init)\s*=\s*[\w.]+|\bzookeeper += 3\.8\.0|\bforceSnapshotSync += true/g,
+    "",
+  );
   return text.replace(
     /\bcluster\s+([\w.-]+)(\s*\{)?/,
     (_, name: string, brace?: string) =>

@@ -2,7 +2,7 @@
 import { codes } from "../../src/surfaces/explain/codes.generated.ts";
 import type { Code } from "../../src/compiler/diagnostics/code.ts";
 import { examplesOf, withoutCarets } from "../../src/compiler/diagnostics/examples.ts";
-import { settingsWith, type Given } from "./analyze.ts";
+import type { Given } from "./analyze.ts";
 
 /** Layers whose codes aren't caused by the content of a cluster file. */
 const elsewhere = ["emit", "lint", "plan", "preflight", "settings", "status", "targets"];
@@ -27,14 +27,7 @@ export const examples: readonly CodeExample[] = [...codes.values()].flatMap((cod
     const given = {
       ...code.context,
       ...(before === undefined ? {} : { previous: before }),
-      settings: settingsWith(
-        code.code,
-        "authentication-incomplete",
-        "firewall-missing",
-        "os-assumed",
-        "sync-undecided",
-        "version-unpinned",
-      ),
+      unstated: true as const,
     };
     // `port-shared` and `state-shared` require the analyses of several files, and `comparison-skipped` an output directory.
     const checked =

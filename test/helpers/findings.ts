@@ -1,10 +1,9 @@
 // Helpers that test one diagnostic code: its position, its message and its fix.
 import { expect, test } from "vitest";
-import { applyFix } from "../../src/compiler/diagnostics/fixes.ts";
 import type { Diagnostic } from "../../src/compiler/diagnostics/code.ts";
 import { describe as inWords } from "../../src/compiler/diagnostics/describe.ts";
 import { examplesOf } from "../../src/compiler/diagnostics/examples.ts";
-import { diagnosticsOf, type Given } from "./analyze.ts";
+import { applyToOwnText, diagnosticsOf, type Given } from "./analyze.ts";
 import { drawMarked, markOf, readMarked } from "./marked.ts";
 
 /** Completes a snippet without nodes as the examples of codes are completed: m[1..3] with an ensemble and masters. */
@@ -58,20 +57,26 @@ export function messages(code: string, clusterFile: string, given?: Given): stri
 
 /** The help text of the first diagnostic with this code. */
 export function help(code: string, clusterFile: string, given?: Given): string | undefined {
-  return found(code, clusterFile, given).map((diagnostic) => inWords(diagnostic).help)[0];
+  const diagnostic = first(code, clusterFile, given);
+  return diagnostic && inWords(diagnostic).help;
 }
 
 /** The cluster file after the fix of the first diagnostic with this code. */
 export function afterFix(code: string, clusterFile: string, given?: Given): string {
-  const [fix] = found(code, clusterFile, given).map((diagnostic) => diagnostic.fix);
+  const fix = first(code, clusterFile, given)?.fix;
   expect(fix, `${code} offers a fix`).toBeDefined();
-  const [text = ""] = fix === undefined ? [] : applyFix(fix).values();
+  const [text = ""] = fix === undefined ? [] : applyToOwnText(fix).values();
   return text;
+}
+
+/** From the test's own text, unless the errors about its missing settings hide the diagnostic. */
+function first(code: string, clusterFile: string, given?: Given): Diagnostic | undefined {
+  return found(code, clusterFile, { unstated: true, ...given })[0] ?? found(code, clusterFile, given)[0];
 }
 
 function found(code: string, clusterFile: string, { previous, ...given }: Given = {}): readonly Diagnostic[] {
   const before = previous === undefined ? {} : { previous: completeCluster(previous) };
-  return diagnosticsOf(completeCluster(clusterFile), { ...given, ...before }).filter(
+  return diagnosticsOf(completeCluster(clusterFile), { unstated: [code], ...given, ...before }).filter(
     (diagnostic) => diagnostic.code.code === code,
   );
 }

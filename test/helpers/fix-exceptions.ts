@@ -36,6 +36,8 @@ export const fixExceptions: Readonly<Record<string, readonly FixException[]>> = 
     ["zk-session-timeouts", /, or raise/],
   ],
 
+  "the fix would have to choose a version": [["feature-unavailable", /name its version/]],
+
   "either of two places can be the mistake": [
     "duplicate-name",
     "duplicate-value",

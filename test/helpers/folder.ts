@@ -9,15 +9,23 @@ import {
   rmSync,
   writeFileSync,
 } from "node:fs";
-import { dirname, join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { onTestFinished } from "vitest";
+import { statedFiles } from "./statements.ts";
 import { currentRun } from "./test-run.ts";
 
-/** Creates a directory with these files, which is removed after the test. Concurrent tests pass `onTestFinished`. */
-export function temporaryFolder(
-  files: Readonly<Record<string, string | Uint8Array>> = {},
-  onFinished: (remove: () => void) => void = onTestFinished,
-): string {
+type Contents = Readonly<Record<string, string | Uint8Array>>;
+
+/**
+ * Creates a directory with these files, which is removed after the test. Concurrent tests pass `onTestFinished`.
+ * Cluster files get the required settings that they omit, such as `os`.
+ */
+export function temporaryFolder(files: Contents = {}, onFinished?: (remove: () => void) => void): string {
+  return strictFolder(statedFiles(files), onFinished);
+}
+
+/** Like `temporaryFolder`, with the files exactly as they are given. */
+export function strictFolder(files: Contents = {}, onFinished: (remove: () => void) => void = onTestFinished): string {
   const folder = mkdtempSync(join(currentRun().folders[1], "test-"));
   onFinished(() => rmSync(folder, { recursive: true, force: true }));
   for (const [name, text] of Object.entries(files)) {
@@ -27,12 +35,13 @@ export function temporaryFolder(
   return folder;
 }
 
-/** Like `temporaryFolder`, but with the severities that users have, so a cluster file needs `os` and its versions. */
-export function strictFolder(files: Readonly<Record<string, string>> = {}): string {
-  const inside = Object.entries(files).map(([name, text]) => [`project/${name}`, text] as const);
-  const folder = join(temporaryFolder({ "mesosc.json": "{}", ...Object.fromEntries(inside) }), "project");
-  mkdirSync(folder, { recursive: true });
-  return folder;
+/** Writes a cluster file with the required settings, which it may also inherit from the files that are beside it. */
+export function writeCluster(path: string, text: string): void {
+  const [folder, name] = [dirname(path), basename(path)];
+  const others = readdirSync(folder, { withFileTypes: true })
+    .filter((entry) => entry.isFile() && /\.(?:mesos|json)$/.test(entry.name))
+    .map((entry) => [entry.name, readFileSync(join(folder, entry.name), "utf8")] as const);
+  writeFileSync(path, statedFiles({ ...Object.fromEntries(others), [name]: text })[name] ?? text);
 }
 
 /** Every file and link below a directory, by path: the mode and content as `0644 text`, or `-> target`. */

@@ -3,8 +3,8 @@ import { remediesOf, type Remedy } from "../../src/compiler/diagnostics/advice.t
 import type { Diagnostic } from "../../src/compiler/diagnostics/code.ts";
 import { describe, messageOf, helpOf } from "../../src/compiler/diagnostics/describe.ts";
 import { applyFix } from "../../src/compiler/diagnostics/fixes.ts";
-import { analysisOf, offByDefault, settingsWith, type Given } from "./analyze.ts";
-import { withoutStatements } from "./test-run.ts";
+import { analysisOf, type Given } from "./analyze.ts";
+import { statementCodes } from "./statements.ts";
 import { applyRemedy, type Texts } from "./apply-remedy.ts";
 import { proseHelp } from "./prose-help.ts";
 
@@ -40,12 +40,11 @@ export function followHelp(
   hidden: ReadonlySet<string> = new Set(),
 ): readonly Outcome[] {
   // Most test clusters omit `os`, `firewall` or a version. Those errors would hide all notices, so their help is followed separately.
-  const others = offByDefault.filter((code) => !withoutStatements.has(code));
   const isWantedStatement = (code: string, help: string): boolean =>
-    withoutStatements.has(code) && isWanted(code, help);
+    statementCodes.includes(code) && isWanted(code, help);
   return [
-    ...followWith(files, { ...context, settings: settingsWith(...others) }, isWanted, hidden),
-    ...followWith(files, { ...context, settings: settingsWith(...offByDefault) }, isWantedStatement, hidden),
+    ...followWith(files, { ...context, unstated: [] }, isWanted, hidden),
+    ...followWith(files, { ...context, unstated: true }, isWantedStatement, hidden),
   ];
 }
 

@@ -1,19 +1,17 @@
-// The library, for cluster files that may omit `os`, `firewall` and the versions. See `withoutStatements` in test-run.ts.
+// The library, for cluster files that omit required settings such as `os`. See statements.ts.
 import * as api from "../../src/surfaces/library/api.ts";
 import * as browser from "../../src/surfaces/library/browser.ts";
-import { currentRun, settingsWithoutStatements } from "./test-run.ts";
+import { statedFiles } from "./statements.ts";
 
-function onDisk(input: api.Input): api.Input {
-  return { folder: currentRun().folders[0], ...input };
+function stated<Input extends api.Input & browser.Files>(input: Input): Input {
+  const { source, files = {} } = input;
+  if ("file" in source) return { ...input, files: statedFiles(files) };
+  const { "-.mesos": text = "", ...others } = statedFiles({ ...files, "-.mesos": source.text });
+  return { ...input, source: { text }, files: others };
 }
 
-export const compile: typeof api.compile = (input, ...rest) => api.compile(onDisk(input), ...rest);
-export const snapshot: typeof api.snapshot = (input) => api.snapshot(onDisk(input));
-export const snapshotDiff: typeof api.snapshotDiff = (input, saved) => api.snapshotDiff(onDisk(input), saved);
-
-function inMemory(input: api.Input & browser.Files): api.Input & browser.Files {
-  return { ...input, files: { "/mesosc.json": settingsWithoutStatements, ...input.files } };
-}
-
-export const snapshotInBrowser: typeof browser.snapshot = (input) => browser.snapshot(inMemory(input));
-export const exportInBrowser: typeof browser.exportCluster = (input) => browser.exportCluster(inMemory(input));
+export const compile: typeof api.compile = (input, ...rest) => api.compile(stated(input), ...rest);
+export const snapshot: typeof api.snapshot = (input) => api.snapshot(stated(input));
+export const snapshotDiff: typeof api.snapshotDiff = (input, saved) => api.snapshotDiff(stated(input), saved);
+export const snapshotInBrowser: typeof browser.snapshot = (input) => browser.snapshot(stated(input));
+export const exportInBrowser: typeof browser.exportCluster = (input) => browser.exportCluster(stated(input));

@@ -1,5 +1,4 @@
 // Tracks the directories and processes of one test run, so that the run leaves nothing behind.
-import { spawnSync } from "node:child_process";
 import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { makeGroup, removeGroup } from "./cgroups.ts";
@@ -13,36 +12,11 @@ export interface Run {
   readonly groups: readonly string[];
 }
 
-/**
- * The severities in the mesosc.json above all temporary directories. Like `offByDefault` in analyze.ts, they let a test omit `os`,
- * `firewall`, `peer_users`, `forceSnapshotSync` and the versions. `strictFolder` in folder.ts creates a directory to which they don't apply.
- */
-export const withoutStatements: ReadonlyMap<string, "off"> = new Map([
-  ["authentication-incomplete", "off"],
-  ["firewall-missing", "off"],
-  ["os-assumed", "off"],
-  ["sync-undecided", "off"],
-  ["version-unpinned", "off"],
-]);
-
-export const settingsWithoutStatements = JSON.stringify({ severities: Object.fromEntries(withoutStatements) });
-
-/** `MESOSC` can name an older build, which rejects a code that it lacks. */
-function settingsOfRun(): string {
-  const build = process.env["MESOSC"];
-  if (build === undefined) return settingsWithoutStatements;
-  const known = [...withoutStatements].filter(
-    ([code]) => spawnSync(process.execPath, [build, "explain", code]).status === 0,
-  );
-  return JSON.stringify({ severities: Object.fromEntries(known) });
-}
-
 /** Creates the directories and cgroups, and passes them to child processes in the environment. */
 export function beginRun({ withGroups = true } = {}): Run {
   const name = ownedName();
   const [disk, memory] = [join(bases.disk, name), join(bases.memory, name)];
   for (const folder of new Set([disk, memory])) mkdirSync(folder, { mode: 0o755 });
-  for (const folder of [disk, memory]) writeFileSync(join(folder, "mesosc.json"), settingsOfRun());
   const run: Run = { name, folders: [disk, memory], groups: withGroups ? groupsOf(name) : [] };
   process.env["TMPDIR"] = disk;
   process.env["MESOSC_TESTS"] = JSON.stringify(run);

@@ -1,8 +1,9 @@
 // Follows the changelog's upgrade steps for keeping the defaults of earlier releases, so that a plan shows only other differences.
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { compareVersions } from "../../src/compiler/catalog/version.ts";
 import type { PlanJson } from "../../src/operations/plan/output/plan-json.ts";
+import { writeCluster } from "../helpers/folder.ts";
 
 const ofTarball = "user = root  environment { JMXLOCALONLY = unset }";
 const ofDebian = "environment { JMXDISABLE = unset }";
@@ -21,7 +22,7 @@ export function hasOldDefaults(version: string): boolean {
 
 export function keepOldDefaults(clusterFile: string, version: string): void {
   if (!hasOldDefaults(version)) return;
-  const source = readFileSync(clusterFile, "utf8");
+  const source = withoutSetting(readFileSync(clusterFile, "utf8"), "forceSnapshotSync = true");
   const ofPackaging = source.includes("packaging = tarball") ? ofTarball : ofDebian;
   const text = source.replaceAll(
     /^(ensemble|masters|agents|framework) (?:\S+ )?on \S+( \{)?/gm,
@@ -30,19 +31,21 @@ export function keepOldDefaults(clusterFile: string, version: string): void {
       return brace === undefined ? `${head} { ${settings} }` : `${head} ${settings}`;
     },
   );
-  writeFileSync(clusterFile, text);
+  // An open JMX port requires `firewall`.
+  writeCluster(clusterFile, text);
 }
 
-/** Until 0.12.0, Marathon's tasks ran as root by default. */
-export function stateTaskUsers(project: string): void {
-  for (const file of ["cluster.mesos", "secrets.mesos", "imported/cluster.mesos"].map((name) => join(project, name))) {
-    const source = existsSync(file) ? readFileSync(file, "utf8") : undefined;
-    if (source === undefined || source.includes("mesos_user")) continue;
-    const text = source.replace(/^framework marathon on \S+( \{)?/m, (head, brace?: string) =>
-      brace === undefined ? `${head} { mesos_user = root }` : `${head} mesos_user = root `,
-    );
-    writeFileSync(file, text);
+/** Adds the settings that have lost their default since, such as `mesos_user`, with the values that keep the files. */
+export function addRequiredSettings(project: string): void {
+  for (const name of ["cluster.mesos", "secrets.mesos", "clients.mesos", "imported/cluster.mesos"]) {
+    const file = join(project, name);
+    if (existsSync(file)) writeCluster(file, readFileSync(file, "utf8"));
   }
+}
+
+/** Undoes one of those additions. */
+export function withoutSetting(source: string, setting: string): string {
+  return source.replace(` { ${setting} }`, "").replace(setting, "");
 }
 
 /** The names of the settings that a plan changes. The files of every service change in any case, because of their headers. */

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import type { PlanJson } from "../../src/operations/plan/output/plan-json.ts";
 import type { Outcome } from "../helpers/cli.ts";
-import { changedSettings, hasOldDefaults, keepOldDefaults } from "./old-defaults.ts";
+import { changedSettings, hasOldDefaults, keepOldDefaults, withoutSetting } from "./old-defaults.ts";
 import { outputPattern, releaseOf, releasesWith } from "./releases.ts";
 
 interface Change {
@@ -81,7 +81,13 @@ describe.each(outputs.filter(([, cluster]) => cluster !== "clients"))(
           JSON.parse((await call(["plan", file, "--from", out, "--format", "json"])).results) as PlanJson;
         const { changes } = await plan();
         const path = join(folder, file);
-        writeFileSync(path, readFileSync(path, "utf8").replace(/^ensemble .*/m, '$& { backup { to = "/backup" } }'));
+        writeFileSync(
+          path,
+          readFileSync(path, "utf8").replace(
+            /^(ensemble [^{\n]*)(?:\{(.*)\})?/m,
+            '$1 { backup { to = "/backup" } $2 }',
+          ),
+        );
         const withBackups = await plan();
         expect(withBackups.changes).toEqual(changes);
         const backups = withBackups.bundles?.filter(({ name }) => !name.endsWith("-scripts"));
@@ -206,14 +212,15 @@ test("a change of the libraries restarts no service", async () => {
 
 test("`forceSnapshotSync = true` keeps every setting of a cluster that 0.12.0 deployed without it", async () => {
   const { folder, call } = unpacked("0.12.0", "secrets-ansible");
-  writeFileSync(join(folder, "mesosc.json"), "{}");
+  const path = join(folder, "secrets.mesos");
+  const upgraded = readFileSync(path, "utf8");
+  writeFileSync(path, withoutSetting(upgraded, "forceSnapshotSync = true"));
   const plan = ["plan", "secrets.mesos", "--from", "secrets-ansible", "--format", "json"];
   expect(await call(["check", "secrets.mesos"])).toMatchObject({
     exitCode: 1,
     results: expect.stringContaining("error[sync-undecided]"),
   });
-  const path = join(folder, "secrets.mesos");
-  writeFileSync(path, readFileSync(path, "utf8").replace(/^ensemble .*/m, "$& { forceSnapshotSync = true }"));
+  writeFileSync(path, upgraded);
   expect(changedSettings((await call(plan)).results)).toEqual([]);
 });
 
@@ -223,7 +230,7 @@ test("`mesos_user = root` keeps every setting of a Marathon that 0.12.0 deployed
   const { changes } = JSON.parse(plan.results) as PlanJson;
   expect(changes.filter(({ service }) => service === "marathon").flatMap(({ differences }) => differences)).toEqual([]);
   const path = join(folder, "cluster.mesos");
-  writeFileSync(path, readFileSync(path, "utf8").replace(" { mesos_user = root }", ""));
+  writeFileSync(path, withoutSetting(readFileSync(path, "utf8"), "mesos_user = root"));
   expect((await call(["check", "cluster.mesos"])).results).toMatch(/^error\[default-unsafe\].*`mesos_user`/m);
   expect(await call(["ports", "cluster.mesos"])).toMatchObject({ exitCode: 0 });
 });

@@ -99,8 +99,8 @@ describe("beside the scripts of another version", () => {
   });
 
   test.each([
-    ["cluster", "tree", "on m[1..3]\n", "on m[1..3] { tickTime = 3000 }\n"],
-    ["secrets", "tar", "on m[1..3]\n", "on m[1..3] { tickTime = 3000 }\n"],
+    ["cluster", "tree", "forceSnapshotSync = true", "$&  tickTime = 3000"],
+    ["secrets", "tar", "forceSnapshotSync = true", "$&  tickTime = 3000"],
     ["secrets", "tar", "mesos = 1.9.0", "mesos = 1.8.1"],
     ["secrets", "ansible", 'TOKEN = secret("env:TOKEN")', 'TOKEN = secret("env:AGENT_PASSWORD")'],
   ])("a change to %s.mesos as %s fails both commands: %#", async (cluster, format, before, after) => {

@@ -47,7 +47,7 @@ for name in given:
   });
 
   const cluster = `\uFEFF# Größe
-cluster c {os=debian12}
+cluster c {os=debian12 firewall=none}
 include "nodes.mesos"
 let url = zk://a:1/b
 let text = """
@@ -87,7 +87,7 @@ for text in given["texts"]:
       replacing(" /* block */", "# tickTime = 3000"),
       replacing("zk://a:1/b", "$& # a note"),
       replacing(/\n/g, "\r\n"),
-      replacing("{os=debian12}", "{ os = debian12 }"),
+      replacing("{os=debian12 firewall=none}", "{ os = debian12  firewall = none }"),
     ];
     expect(await refusals("c.mesos", edits)).toEqual(edits.map(() => false));
     expect(await refusals("nodes.mesos", [replacing(/^/, "# a note\n")])).toEqual([false]);

@@ -8,7 +8,7 @@ import { mesosc, type Outcome } from "../helpers/cli.ts";
 import { temporaryFolder } from "../helpers/folder.ts";
 import { run } from "../helpers/installed.ts";
 import { exceptions, type Rule } from "./exceptions.ts";
-import { stateTaskUsers } from "./old-defaults.ts";
+import { addRequiredSettings } from "./old-defaults.ts";
 import { environment } from "./record/projects.ts";
 
 export const root = join(import.meta.dirname, "../..");
@@ -52,7 +52,7 @@ export class Release {
     );
     const excludes = omitted.map((entry) => `--exclude=${entry}`);
     tar("-xzf", join(this.folder, archive), "--no-same-owner", "--anchored", ...excludes, "-C", folder);
-    if (archive === "outputs.tar.gz") stateTaskUsers(folder);
+    addRequiredSettings(folder);
     const call = (words: readonly string[], more = {}): Promise<Outcome> =>
       mesosc(words, { folder, environment: { ...environment, ...more } });
     return { folder, call };

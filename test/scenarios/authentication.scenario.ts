@@ -14,6 +14,7 @@ import {
 } from "../integration/compiler/zookeeper/ensemble.ts";
 import { closeLabs } from "../e2e/boot/lab.ts";
 import { installed, maven } from "../integration/compiler/clients/products.ts";
+import { writeCluster } from "../helpers/folder.ts";
 
 afterEach(closeLabs);
 
@@ -106,7 +107,7 @@ describe.skipIf(!canRun || newer === undefined).each([
     const ensemble = await openEnsemble(jars);
     const superuser = 'X509AuthenticationProvider.superUser = "CN=admin,O=Example,C=DE"';
     const text = withTls(superuser).replace(os, `${os}  certificates { issuer = external }`);
-    writeFileSync(join(ensemble.folder, "c.mesos"), text);
+    writeCluster(join(ensemble.folder, "c.mesos"), text);
     await ensemble.command("certs", "--subject", "/C=DE/O=Example");
     expect(await ensemble.shell(signRequests)).toMatchObject({ status: 0 });
     await ensemble.command("certs", "--accept", "signed");

@@ -8,7 +8,6 @@ import { leaderOf } from "../e2e/boot/zookeeper.ts";
 import { follow } from "../helpers/manual.ts";
 import { assertFinishes, assertNoOutage, assertSucceeded, untilServing } from "./harness/assertions.ts";
 import { mirror, serveTarballs } from "./harness/blank-hosts.ts";
-import { prepareForOldRelease } from "./harness/checkout.ts";
 import { clusterFile, defaultInstallation, installations } from "./harness/cluster-files.ts";
 import { settings, ssh, systemctl } from "./harness/divergence.ts";
 import { apply, defaultTimeout } from "./harness/driver.ts";
@@ -31,8 +30,7 @@ const kept = withInstallation("forceSnapshotSync = true");
 async function deployNewCluster(environment: Environment): Promise<void> {
   const { checkout } = environment;
   await serveTarballs(environment, [version]);
-  // This also makes every error count.
-  prepareForOldRelease(checkout);
+  checkout.writeVerbatim();
   checkout.write("prod.mesos", withoutVersion);
   const isAccepted = (await checkout.run("mesosc check --strict prod.mesos")).exit === 0;
   assertSucceeded(await checkout.rollOut(isAccepted ? withoutVersion : moved, defaultTimeout));
@@ -50,7 +48,7 @@ scenario(
 async function deployWithOldDefault(environment: Environment): Promise<void> {
   const { checkout } = environment;
   await serveTarballs(environment, [version]);
-  prepareForOldRelease(checkout);
+  checkout.writeVerbatim();
   checkout.write("prod.mesos", withoutVersion);
   assertSucceeded(await checkout.run(apply.rollOut(defaultTimeout).replace("mesosc", `node '${programOf("0.12.0")}'`)));
 }

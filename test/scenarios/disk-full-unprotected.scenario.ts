@@ -4,7 +4,6 @@ import { programOf } from "../../bench/release.ts";
 import type { Node } from "../e2e/boot/node.ts";
 import { leaderOf } from "../e2e/boot/zookeeper.ts";
 import { assertFailed, assertSucceeded, assertUntouched, untilServing } from "./harness/assertions.ts";
-import { prepareForOldRelease } from "./harness/checkout.ts";
 import { clusterFile } from "./harness/cluster-files.ts";
 import { apply } from "./harness/driver.ts";
 import type { Environment } from "./harness/environment.ts";
@@ -16,8 +15,8 @@ const file = clusterFile({ settings: 'dataLogDir = "/srv/log"' });
 async function prepare({ checkout, hosts }: Environment): Promise<void> {
   for (const host of [hosts.z1, hosts.z2, hosts.z3])
     await shell(host, "mkdir -p /srv/log && mount -t tmpfs -o size=100m,mode=755 log /srv/log");
+  checkout.writeVerbatim();
   checkout.write("prod.mesos", file);
-  prepareForOldRelease(checkout);
   assertSucceeded(await checkout.run(apply.rollOut("").replace("mesosc", `node '${programOf("0.12.0")}'`)));
 }
 

@@ -5,7 +5,6 @@ import { quickJava } from "../helpers/java.ts";
 import type { Node } from "../e2e/boot/node.ts";
 import { assertFailed, assertFinishes, assertSucceeded, assertUntouched, untilServing } from "./harness/assertions.ts";
 import { addresses, clusterFile, controllerAddress, network, nodeRange } from "./harness/cluster-files.ts";
-import { prepareForOldRelease } from "./harness/checkout.ts";
 import { applyWithoutDowntime, playbook } from "./harness/driver.ts";
 import type { Environment } from "./harness/environment.ts";
 import { pids, shell, waitFor } from "./harness/hosts.ts";
@@ -98,8 +97,8 @@ scenario("a firewall is enabled, changed, repaired and removed", { hosts: 4, bas
 const withClient = withFirewall(unrestricted, `${controllerAddress}, ${addresses.z4}`);
 
 async function deployWithOldRelease({ checkout }: Environment): Promise<void> {
+  checkout.writeVerbatim();
   checkout.write("prod.mesos", withClient);
-  prepareForOldRelease(checkout);
   assertSucceeded(
     await checkout.run(applyWithoutDowntime.rollOut("").replace("mesosc", `node '${programOf("0.12.0")}'`)),
   );

@@ -10,7 +10,7 @@ import { leaderOf } from "../e2e/boot/zookeeper.ts";
 import { lacks, rollouts } from "../helpers/needs.ts";
 import { agentService, daemonsRoot } from "../integration/simulators/real-daemons.ts";
 import { assertSucceeded, untilServing } from "./harness/assertions.ts";
-import { openCheckout, prepareForOldRelease } from "./harness/checkout.ts";
+import { openCheckout } from "./harness/checkout.ts";
 import { apply, defaultTimeout } from "./harness/driver.ts";
 import { openEnvironment, type Environment } from "./harness/environment.ts";
 import { shell, waitFor } from "./harness/hosts.ts";
@@ -99,8 +99,7 @@ describe.skipIf(daemonsRoot === undefined || lacks(...rollouts, "curl", "git", "
     await shell(host, "id marathon || useradd --system marathon");
     const lab = networkOf(environment.lab, host);
     const checkout = openCheckout(environment.checkout.folder, { ...environment, lab });
-    // The tests' own settings turn `firewall-missing` off.
-    checkout.write("mesosc.json", "{}");
+    checkout.writeVerbatim();
     assertSucceeded(await checkout.rollOut(loopbackCluster, defaultTimeout, { deadline: 900 }));
     await startAppAndPod(lab, "http://127.0.0.1:8080", 1);
     await untilTasksListen(host);
@@ -122,7 +121,7 @@ describe.skipIf(daemonsRoot === undefined || lacks(...rollouts, "curl", "git", "
         .replace(/^agents .*/m, `$& { ${launcher} }`);
       const widened = await networkOf(lab, hosts.z5).run("sysctl", "net.ipv4.ip_local_port_range=1024 65535");
       assert.equal(widened.status, 0, widened.stderr);
-      prepareForOldRelease(checkout);
+      checkout.writeVerbatim();
       checkout.write("prod.mesos", file.replace("firewall = nftables", ""));
       const firstRollout = apply.rollOut(defaultTimeout).replace("mesosc", `node '${programOf("0.11.0")}'`);
       assertSucceeded(await checkout.run(firstRollout, { deadline: 900 }), "the rollout with 0.11.0");

@@ -5,7 +5,6 @@ import { prepareE2eSuite } from "../e2e/boot/e2e-cluster.ts";
 import { lacks, rollouts } from "../helpers/needs.ts";
 import { waitFor } from "./harness/hosts.ts";
 import { assertSucceeded } from "./harness/assertions.ts";
-import { prepareForOldRelease } from "./harness/checkout.ts";
 import { clusterFile, nodeRange } from "./harness/cluster-files.ts";
 import { applyWithoutDowntime, playbook } from "./harness/driver.ts";
 import { openEnvironment } from "./harness/environment.ts";
@@ -30,8 +29,8 @@ describe.skipIf(lacks(...rollouts, "git"))("an ensemble from the previous releas
   beforeAll(async () => {
     const environment = await openEnvironment(4, createLog("previous-release"));
     const { checkout, lab, hosts } = environment;
+    checkout.writeVerbatim();
     checkout.write("prod.mesos", withThird(3));
-    prepareForOldRelease(checkout);
     assertSucceeded(await checkout.run(withPreviousRelease(playbook.rollOut(""))));
     run = { ...environment, workload: startWorkload(lab, [hosts.z1, hosts.z2, hosts.z3, hosts.z4]) };
     backup = await takeBackup(run, hosts.z1);

@@ -8,7 +8,6 @@ import { lacks, rollouts } from "../helpers/needs.ts";
 import { scaledSeconds } from "../helpers/timeouts.ts";
 import { assertSucceeded, untilServing } from "./harness/assertions.ts";
 import { mirror, serveTarballs } from "./harness/blank-hosts.ts";
-import { prepareForOldRelease } from "./harness/checkout.ts";
 import { installations, nodeRange } from "./harness/cluster-files.ts";
 import { applyWithoutDowntime, defaultTimeout } from "./harness/driver.ts";
 import { openEnvironment, type Environment } from "./harness/environment.ts";
@@ -79,8 +78,8 @@ for (const [source, method, upgrade] of cases) {
       await serveTarballs(environment, [version]);
       await onAll("systemctl stop zookeeper || true; userdel --force zookeeper; rm -rf /var/{lib,log}/zookeeper");
     }
+    checkout.writeVerbatim();
     checkout.write("prod.mesos", clusterFile(sources[source]));
-    prepareForOldRelease(checkout);
     assertSucceeded(await checkout.run(`${secrets}; ${apply.replace("mesosc", `node '${programOf("0.11.0")}'`)}`));
     const before = (await onAll(describeServer)).map((text) => text.split("\n"));
     const former = source === "tarball" ? ["root", "local.only=false"] : ["zookeeper", "local.only=true"];

@@ -2,6 +2,7 @@
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { mesosc } from "../helpers/cli.ts";
+import { writeCluster } from "../helpers/folder.ts";
 
 /** Both directories have each other's files in `previous`, so that the rotation can be reverted. */
 export async function provideCertificates(folder: string): Promise<void> {
@@ -15,7 +16,7 @@ export async function provideCertificates(folder: string): Promise<void> {
   if (!source.includes("tls = true") || existsSync(join(folder, issued))) return;
   for (const name of ["old", "new"]) {
     rmSync(join(folder, name, "previous"), { recursive: true, force: true });
-    writeFileSync(join(folder, "issue.mesos"), source.replace(/"(?:old|new)"/, `"${name}"`));
+    writeCluster(join(folder, "issue.mesos"), source.replace(/"(?:old|new)"/, `"${name}"`));
     await mesosc(["certs", "issue.mesos"], { folder });
   }
   cpSync(join(folder, "old"), join(folder, "new/previous"), { recursive: true });

@@ -1,7 +1,7 @@
 // Starts the simulation, which is in Python, and compiles its cluster files.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { createInterface } from "node:readline";
 import { recommend, type DataCopy } from "../../src/operations/backup/restore/recommend.ts";
@@ -10,6 +10,7 @@ import { backupArchive } from "../helpers/backup-archive.ts";
 import { currentRun } from "../helpers/test-run.ts";
 import { writeBlockedProject } from "./blocked-project.ts";
 import { provideCertificates } from "./certificates.ts";
+import { writeCluster } from "../helpers/folder.ts";
 
 type Message =
   | { readonly ready: true }
@@ -74,6 +75,8 @@ function recommendedIndex({ recommend: found }: Extract<Message, { recommend: un
 }
 
 async function compile(folder: string, playbook: string): Promise<object> {
+  const file = join(folder, "cluster.mesos");
+  writeCluster(file, readFileSync(file, "utf8"));
   await provideCertificates(folder);
   const { exitCode, messages } = await (playbook === "restore"
     ? writeRestore(folder)

@@ -1,9 +1,8 @@
 // Booted hosts for end-to-end tests. Each test in a suite continues from the state that the previous one left.
-import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeEach, expect } from "vitest";
 import { runInBash, type Session } from "../../helpers/console.ts";
-import { temporaryFolder } from "../../helpers/folder.ts";
+import { temporaryFolder, writeCluster } from "../../helpers/folder.ts";
 import { closeLabs, type Lab } from "./lab.ts";
 import { makeNodes, type Node } from "./node.ts";
 import { quickAnsible } from "./quick-ansible.ts";
@@ -62,7 +61,7 @@ export async function startE2eCluster<Name extends string>(
   const session = { folder, enter: lab.enter, environment };
 
   async function apply(text: string, command: string, exitCode: number): Promise<string> {
-    writeFileSync(join(folder, "prod.mesos"), text);
+    writeCluster(join(folder, "prod.mesos"), text);
     const output = await runInBash(`${command}; echo "exit code $?"`, session);
     expect(output.trimEnd().split("\n").at(-1), output).toBe(`exit code ${exitCode}`);
     return output;

@@ -4,7 +4,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { afterAll, beforeAll, describe as describeTests, expect, test } from "vitest";
 import { check } from "../../../src/surfaces/library/browser.ts";
 import { describe } from "../../../src/compiler/diagnostics/describe.ts";
-import { diagnosticsOf, type Given } from "../../helpers/analyze.ts";
+import { specificDiagnosticsOf, type Given } from "../../helpers/analyze.ts";
 import { temporaryFolder } from "../../helpers/folder.ts";
 import { lacks } from "../../helpers/needs.ts";
 
@@ -59,7 +59,7 @@ ensemble main on zk[1..3] {
   ssl.quorum.trustStore.location = file("ca.pem")
   ${more}
 }`;
-    const diagnostics = diagnosticsOf(text, {
+    const diagnostics = specificDiagnosticsOf(text, {
       otherFiles,
       date: inDays(1),
       environment: { PASSWORD: "s3cr3t", OTHER: "other" },
@@ -178,7 +178,7 @@ ensemble main on zk* {
   ssl.quorum.keyStore.location = secret("file:names.pem")
   ssl.quorum.trustStore.location = file("ca.pem")
 }`;
-    const rejected = diagnosticsOf(text, { otherFiles, date: inDays(1) }).filter(({ code }) =>
+    const rejected = specificDiagnosticsOf(text, { otherFiles, date: inDays(1) }).filter(({ code }) =>
       code.code.startsWith("certificate-"),
     );
     expect(rejected.map((each) => describe(each).message)).toEqual(expected);

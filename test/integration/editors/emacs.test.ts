@@ -2,7 +2,7 @@
 import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { temporaryFolder } from "../../helpers/folder.ts";
+import { strictFolder } from "../../helpers/folder.ts";
 import { drawMarked } from "../../helpers/marked.ts";
 import { run } from "../../helpers/installed.ts";
 import { lacks } from "../../helpers/needs.ts";
@@ -14,7 +14,7 @@ const mode = join(import.meta.dirname, "../../../editors/emacs/mesos-mode.el");
 
 /** Evaluates an expression with the compiled mode in a directory with these files, and returns its output. */
 function runEmacs(files: Readonly<Record<string, string>>, script: string): { folder: string; printed: string } {
-  const folder = temporaryFolder(files);
+  const folder = strictFolder(files);
   copyFileSync(mode, join(folder, "mesos-mode.el"));
   const start = `(setq byte-compile-error-on-warn t make-backup-files nil default-directory "${folder}/")
 (unless (byte-compile-file "mesos-mode.el") (kill-emacs 1))

@@ -142,8 +142,10 @@ local function titles()
 end
 vim.cmd("normal! A =")
 wait("the note", previewed("^/srv/mesos.*last valid version"))
+-- Neovim 0.12 lists each lens as soon as it is resolved.
 wait("lenses with errors", function()
-  return #titles() > 0 and #vim.tbl_filter(function(title) return not title:find("last valid") end, titles()) == 0
+  local has_first = vim.tbl_contains(titles(), "3 nodes, 11 files each (last valid version)")
+  return has_first and #vim.tbl_filter(function(title) return not title:find("last valid") end, titles()) == 0
 end)
 found.lenses = titles()
 vim.cmd("normal! $xx")
@@ -164,7 +166,7 @@ EOF`;
 
 describe.each(neovims)("$name", ({ program, isInstalled }) => {
   test.skipIf(!isInstalled)("a mistake has the same position and message as on the command line", async () => {
-    const folder = temporaryFolder({ "mesosc.json": "{}" });
+    const folder = temporaryFolder();
     cpSync(walkthrough, join(folder, "cluster.mesos"));
     const found = runVim(program, folder, session) as Session;
     const text = readFileSync(walkthrough, "utf8");
@@ -302,11 +304,13 @@ wait_for("syntax-error")
 vim.cmd("3normal! A10.0.1.[1..3]")
 wait_for("firewall-no-clients")
 vim.cmd("6s/main/main, masters/")
+wait_for("version-unpinned")
+vim.cmd("1s/ }/  versions { mesos = 1.11.0-0.9.0 } }/")
 wait_for(nil)
 vim.g.found = vim.fn.getline(1, "$")
 EOF`;
     expect(runVim(program, temporaryFolder(), script)).toEqual([
-      "cluster zk { os = debian13  firewall = nftables }",
+      "cluster zk { os = debian13  firewall = nftables  versions { mesos = 1.11.0-0.9.0 } }",
       "node zk[1..3] at 10.0.0.[1..3]",
       "node m[1..3] at 10.0.1.[1..3]",
       "ensemble main on zk* { packaging = tarball  version = 3.9.7 }",
@@ -338,7 +342,7 @@ EOF`;
   });
 
   test.skipIf(!isInstalled)("documentation and generated files open next to the source", () => {
-    const folder = temporaryFolder({ "mesosc.json": "{}" });
+    const folder = temporaryFolder();
     cpSync(walkthrough, join(folder, "cluster.mesos"));
     const found = runVim(program, folder, openDocuments) as Readonly<
       Record<"page" | "files" | "listed" | "origin" | "lenses" | "file" | "titles", unknown>

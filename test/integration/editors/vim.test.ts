@@ -2,7 +2,7 @@
 import { cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { temporaryFolder } from "../../helpers/folder.ts";
+import { strictFolder, temporaryFolder } from "../../helpers/folder.ts";
 import { drawMarked } from "../../helpers/marked.ts";
 import { lacks } from "../../helpers/needs.ts";
 import { formattedClusterFiles, unindent } from "./formatted-files.ts";
@@ -52,7 +52,7 @@ endfor`;
         [`flush/${index}.mesos`, unindent(text)],
       ]),
     );
-    const folder = temporaryFolder(files);
+    const folder = strictFolder(files);
     const script = `for path in glob('*/*.mesos', 0, 1)
   execute 'edit!' path
   silent normal! gg=G

@@ -34,7 +34,7 @@ const clusters = {
   myid: "1 \n",
   "compose.yaml": composeFile("zookeeper:3.9.2", { main: { ZOO_TICK_TIM: "2000" } }),
   // No process listens at this address.
-  "down.mesos": "cluster c { os = debian12 }\nnode m1 at 127.9.9.1\nensemble main on m1\n",
+  "down.mesos": "cluster c { os = debian12  firewall = none }\nnode m1 at 127.9.9.1\nensemble main on m1\n",
 };
 
 /** Disables distractions, animations and network access. */

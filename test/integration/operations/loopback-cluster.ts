@@ -5,6 +5,7 @@ import { compile } from "../../../src/surfaces/library/api.ts";
 import { bundleSimulators, type InstallOptions } from "../simulators/install.ts";
 import { installNode, type InstalledNode } from "../simulators/harness/node.ts";
 import type { Processes, Running } from "../simulators/harness/processes.ts";
+import { stated } from "../../helpers/statements.ts";
 
 export interface RunningCluster {
   /** Starts a service again after `stop`. */
@@ -20,7 +21,7 @@ export async function startCluster(
   services: Readonly<Record<string, readonly string[]>>,
   installOptions: Pick<InstallOptions, "versions" | "packaging" | "javaVersion" | "javaHomes">,
 ): Promise<RunningCluster> {
-  const compiled = await compile({ source: { text }, folder });
+  const compiled = await compile({ source: { text: stated(text) }, folder });
   const errors = compiled.diagnostics.filter(({ severity }) => severity === "error");
   if (errors.length > 0) throw new Error(JSON.stringify(errors));
   await compiled.write("out");

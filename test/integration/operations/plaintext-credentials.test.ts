@@ -7,7 +7,7 @@ import { connect, createServer, type AddressInfo, type Server } from "node:net";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { mesosc } from "../../helpers/cli.ts";
-import { temporaryFolder } from "../../helpers/folder.ts";
+import { temporaryFolder, writeCluster } from "../../helpers/folder.ts";
 import { runAsync } from "../../helpers/installed.ts";
 import { lacks } from "../../helpers/needs.ts";
 import { certify } from "../../e2e/boot/certificates.ts";
@@ -67,7 +67,7 @@ describe.skipIf(lacks("linux", "bash", "openssl"))("credentials", () => {
   async function run(roles: string, command: string, ...flags: readonly string[]): Promise<string> {
     const text = `cluster c { os = debian12  versions { mesos = 1.11.0  marathon = 1.8.222 } }
 node n at ${address}\nensemble main { servers = ["${address}:2181"] }\n${roles}`;
-    writeFileSync(join(folder, "c.mesos"), text);
+    writeCluster(join(folder, "c.mesos"), text);
     const { results, messages } = await mesosc([command, "c.mesos", ...flags], { folder });
     expect(messages).not.toMatch(/^error/m);
     return command === "status" ? unwrapped(results) : results;

@@ -1,14 +1,14 @@
 // The findings of `mesosc status` about the certificate that a service presents.
 import { execFileSync } from "node:child_process";
 import { once } from "node:events";
-import { cpSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, readFileSync } from "node:fs";
 import { createServer as createHttp, type RequestListener, type Server } from "node:http";
 import { createServer, type ServerOptions } from "node:https";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { mesosc, type Outcome } from "../../helpers/cli.ts";
-import { temporaryFolder } from "../../helpers/folder.ts";
+import { temporaryFolder, writeCluster } from "../../helpers/folder.ts";
 import { lacks } from "../../helpers/needs.ts";
 import { certify } from "../../e2e/boot/certificates.ts";
 import { answering } from "../../unit/operations/status/fake-services.ts";
@@ -38,7 +38,7 @@ async function statusOf(
   await once(server.listen(0, "127.0.0.1"), "listening");
   onTestFinished(() => void server.close());
   const text = `cluster c { os = debian12  packaging = tarball }\nnode m1 at 127.0.0.1\n${roles}`;
-  writeFileSync(join(folder, "c.mesos"), text.replace("PORT", String((server.address() as AddressInfo).port)));
+  writeCluster(join(folder, "c.mesos"), text.replace("PORT", String((server.address() as AddressInfo).port)));
   const outcome = await mesosc(["status", "--timeout", "60", ...flags], { folder });
   return { ...outcome, results: unwrapped(outcome.results) };
 }

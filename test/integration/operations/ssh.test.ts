@@ -9,7 +9,7 @@ import { sshSettings } from "../../../src/surfaces/cli/ssh-flags.ts";
 import { runOverSsh } from "../../../src/operations/ssh/run-scripts.ts";
 import { mesosc } from "../../helpers/cli.ts";
 import { backupArchive, snapshot } from "../../helpers/backup-archive.ts";
-import { temporaryFolder } from "../../helpers/folder.ts";
+import { temporaryFolder, writeCluster } from "../../helpers/folder.ts";
 import { findProgram, run } from "../../helpers/installed.ts";
 import { quickJava } from "../../helpers/java.ts";
 import { bootedHosts, lacks } from "../../helpers/needs.ts";
@@ -200,7 +200,7 @@ describe.skipIf(lacks(...bootedHosts, "openssh", "sudo"))("over SSH", () => {
     ["host", "z2", "alias", /Connection timed out during banner exchange/],
     ["jump host", "z1", silent, /jump host \S+ connect to host .* timed out/],
   ])("`status` doesn't wait for the deadline of a silent %s", async (_, node, jump, reason) => {
-    writeFileSync(join(folder, "silent.mesos"), source.replace(refusing, silent));
+    writeCluster(join(folder, "silent.mesos"), source.replace(refusing, silent));
     const flags = ["--node", node, "--ssh-config", "ssh_config", "--ssh-option", `ProxyJump=${jump}`];
     const { results } = await mesosc(["status", "silent.mesos", "--ssh", ...flags], { folder, environment });
     expect(unwrapped(results)).toMatch(reason);
@@ -227,7 +227,7 @@ describe.skipIf(lacks(...bootedHosts, "openssh", "sudo"))("over SSH", () => {
   });
 
   it("reports the corrupt data of a server without backups, until the data is replaced", async () => {
-    writeFileSync(join(folder, "plain.mesos"), source.replace(/backup \{.*?\}/, ""));
+    writeCluster(join(folder, "plain.mesos"), source.replace(/backup \{.*?\}/, ""));
     await onHost(
       `mount -t tmpfs tmpfs /var/log; mkdir -p /var/lib/mesosc /mnt/data/version-2
 echo "log_corruption='CRC check failed' port=2181 data='version-2 log.*' directories=/mnt/data" >/var/lib/mesosc/zookeeper.facts
@@ -258,7 +258,7 @@ echo 'java.io.IOException: CRC check failed' >/var/log/zookeeper.log`,
   it.skipIf(lacks("java", "zookeeper", "openssl"))(
     "reports a lost quorum through TLS, with the host's key",
     async () => {
-      writeFileSync(join(folder, "tls.mesos"), source.replace(/backup \{.*?\}/, "tls = true"));
+      writeCluster(join(folder, "tls.mesos"), source.replace(/backup \{.*?\}/, "tls = true"));
       await mesosc(["certs", "tls.mesos"], { folder });
       await mesosc(["compile", "tls.mesos", "-o", "tls"], { folder });
       await onHost(
@@ -296,7 +296,7 @@ echo 'java.io.IOException: CRC check failed' >/var/log/zookeeper.log`,
 
   it("runs preflight through sudo, and reports the hosts that it can't reach as unknown", async () => {
     const own = `cluster c { os = debian12 }\nnode z1 at ${unprivileged}\nnode z2 at ${refusing}\nnode z3 at ${withoutKey}\nensemble main on z*`;
-    writeFileSync(join(folder, "own.mesos"), own);
+    writeCluster(join(folder, "own.mesos"), own);
     expect((await command("preflight", "own.mesos", "--node", "z1")).results).toMatch(
       /z1: can't check \d+ requirements without root\n {2}help: add --sudo\n\n1 of 1 host is unknown/,
     );

@@ -1,5 +1,4 @@
 // `status --ssh` gets its verdict on a checkout from the executor, whose rules rollout-answers.test.ts covers.
-import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { assert, describe, expect, test } from "vitest";
 import { plain } from "../../../src/compiler/diagnostics/palette.ts";
@@ -8,7 +7,7 @@ import { judgeCheckout, type Verdict } from "../../../src/operations/rollout/sta
 import type { CliContext } from "../../../src/compiler/cli-context.ts";
 import { analyzeWithoutCertificates } from "../../../src/surfaces/cli/analyze-files.ts";
 import { mesosc } from "../../helpers/cli.ts";
-import { temporaryFolder } from "../../helpers/folder.ts";
+import { temporaryFolder, writeCluster } from "../../helpers/folder.ts";
 import { run } from "../../helpers/installed.ts";
 import { lacks } from "../../helpers/needs.ts";
 
@@ -51,7 +50,7 @@ async function verdictAfter(situation: Situation): Promise<Verdict> {
   await mesosc(["compile", "--format", "ansible"], { folder, environment });
   const { stdout, stderr } = run("sh", ["-c", 'cd "$0" && python3 -B -c "$1" "$2"', folder, rollout, by]);
   assert.isEmpty(stderr);
-  if (isEdited) writeFileSync(join(folder, "cluster.mesos"), source.replace("tls =", "maxClientCnxns = 9  tls ="));
+  if (isEdited) writeCluster(join(folder, "cluster.mesos"), source.replace("tls =", "maxClientCnxns = 9  tls ="));
   const stream = { palette: plain, terminal: "no terminal", write: () => undefined } as const;
   const streams = { stdout: stream, stderr: stream, readStandardInput: () => "" };
   const cli: CliContext = { ...streams, folder, environment: { ...environment, ...variables } };

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { mesosc } from "../../helpers/cli.ts";
-import { temporaryFolder } from "../../helpers/folder.ts";
+import { temporaryFolder, writeCluster } from "../../helpers/folder.ts";
 import { run } from "../../helpers/installed.ts";
 import { lacks } from "../../helpers/needs.ts";
 import { healthOnHosts } from "./local-relay.ts";
@@ -47,7 +47,7 @@ describe.skipIf(!isReady)("a running cluster", () => {
 
   beforeAll(async () => {
     folder = temporaryFolder({}, (finished) => (remove = finished));
-    writeFileSync(join(folder, "wall.mesos"), clusterText(folder));
+    writeCluster(join(folder, "wall.mesos"), clusterText(folder));
     const master = ["zookeeper", "mesos-master"];
     const services = { m1: [...master, "marathon"], m2: [...master, "marathon"], m3: master };
     cluster = await startCluster(
@@ -115,7 +115,7 @@ ensemble main on z* {
   4lw.commands.whitelist = [srvr, conf]  leaderServes = no
 }
 `;
-  writeFileSync(join(folder, "c.mesos"), text);
+  writeCluster(join(folder, "c.mesos"), text);
   const cluster = await startCluster(
     processes,
     folder,
@@ -173,7 +173,7 @@ ensemble main on z1 {
   clientPort = 0  secureClientPort = 2281  serverCnxnFactory = ${settings.serverCnxnFactory}
   ssl.trustStore.location = "/etc/zookeeper/ca.pem"  ssl.keyStore.location = ${keyStore}
 }`;
-    writeFileSync(join(folder, "c.mesos"), text);
+    writeCluster(join(folder, "c.mesos"), text);
     return mesosc(["status", "c.mesos", "--timeout", "60"], { folder });
   };
   let last = "";

@@ -6,7 +6,7 @@ import { temporaryFolder } from "../../helpers/folder.ts";
 import { follow, shellIn, type Shell } from "../../helpers/manual.ts";
 import { lacks } from "../../helpers/needs.ts";
 
-const head = `cluster prod { os = debian12  firewall = none  versions { mesos = 1.11.0-0.9.0 } }
+const head = `cluster prod { os = ubuntu26.04  firewall = none  versions { mesos = 1.11.0-0.9.0 } }
 node * from json("hosts.json")
 `;
 

@@ -8,7 +8,7 @@ import { temporaryFolder } from "../../helpers/folder.ts";
 import { lacks } from "../../helpers/needs.ts";
 import { runPullRequestJob, type System } from "../../helpers/pull-request-job.ts";
 
-const prod = `cluster prod { os = debian12 }
+const prod = `cluster prod { os = ubuntu26.04  firewall = none }
 
 node zk[1..3] at 10.0.0.[11..13]
 

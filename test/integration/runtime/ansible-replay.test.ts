@@ -32,9 +32,10 @@ function wordsFor({ limit, tags, check, forks }: Recording["flags"]): readonly s
   ];
 }
 
-/** Without a state file, only the replay has that warning, because its checkout isn't the one that has deployed the hosts. */
-const comparable = (summary: string): string =>
-  summary.replace(/ \d+ s\./, "").replace(/\nWarning: Neither a state file nor Git .*/, "");
+const comparable = (summary: string): string => summary.replace(/ \d+ s\./, "");
+
+/** Without a state file, only the replay has this warning, because its checkout isn't the one that has deployed the hosts. */
+const unknownCheckout = /\nWarning: Neither a state file nor Git .*/;
 
 /** Simulates a scenario, and repeats its first run with Ansible, where `limit` replaces the scenario's own. */
 async function expectSameRun(scenario: string, limit?: string, files: Record<string, string> = {}) {
@@ -65,7 +66,9 @@ async function expectSameRun(scenario: string, limit?: string, files: Record<str
   ]);
 
   const summary = (JSON.parse(stdout || "[]") as string[]).join("\n");
-  expect(comparable(summary), stderr).toBe(comparable(simulated.summary));
+  const lacksState = scenario.includes("no-state");
+  expect(unknownCheckout.test(summary), summary).toBe(lacksState);
+  expect(comparable(summary.replace(unknownCheckout, "")), stderr).toBe(comparable(simulated.summary));
   const latest = readFileSync(join(folder, "latest"), "utf8");
   expect(status).toBe(simulated.status);
   for (const [address, replies] of Object.entries(simulated.replies)) {

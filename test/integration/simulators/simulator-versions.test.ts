@@ -16,6 +16,7 @@ import { makeProcesses } from "./harness/processes.ts";
 import { optionsOf } from "./shared/options.ts";
 import { isFrom } from "./shared/versions.ts";
 import { resolverUnder, type PathResolver, type Versions } from "./shared/settings.ts";
+import { stated } from "../../helpers/statements.ts";
 
 /** Replaces the daemon, and prints its arguments and environment, separated by NUL. */
 const printArguments = `#!/bin/sh\nfor word; do printf '%s\\0' "$word"; done\nprintf '\\0'\nenv -0\n`;
@@ -48,7 +49,7 @@ async function compiled(others: Partial<Versions>, mesos: MesosPackaging, roles:
     node a1 at 10.0.0.2
     ensemble main on m1 { packaging = debian }
     ${roles}`;
-  const result = await compile({ source: { text }, folder, environment: { LOGIN: "a:b" } });
+  const result = await compile({ source: { text: stated(text) }, folder, environment: { LOGIN: "a:b" } });
   expect(result.diagnostics.filter(({ severity }) => severity === "error")).toEqual([]);
   const frameworks = mesos === "tarball" ? "tarball" : "mesosphere";
   const installed: Installed = { versions, packaging: { mesos, marathon: frameworks, chronos: frameworks } };

@@ -7,7 +7,7 @@ import { mesosc, type Outcome } from "../../helpers/cli.ts";
 import { contentsOf, temporaryFolder } from "../../helpers/folder.ts";
 import { lacks } from "../../helpers/needs.ts";
 
-const head = "cluster c { os = debian12 }\n";
+const head = "cluster c { os = ubuntu26.04  firewall = none }\n";
 const nodes = "node z[1..3] at 10.0.0.[1..3]\n";
 const ensemble = "ensemble main on z* { tickTime = 2s }\n";
 const including = (path: string): string => `${head}include "${path}"\n${nodes}`;

@@ -7,6 +7,7 @@ import type { Lab } from "../../e2e/boot/lab.ts";
 import { quickAnsible } from "../../e2e/boot/quick-ansible.ts";
 import { driver, type Driver } from "./driver.ts";
 import { killGroup, startInLab } from "./scripts.ts";
+import { writeCluster } from "../../helpers/folder.ts";
 
 export const mesoscBuild = resolve(process.env["MESOSC"] ?? join(import.meta.dirname, "../../../dist/mesosc.js"));
 
@@ -28,7 +29,10 @@ export interface JobOptions {
 
 export interface Checkout {
   readonly folder: string;
+  /** A cluster file gets the required settings that it omits, until `writeVerbatim` is called. */
   write(path: string, content: string): void;
+  /** For a scenario about those settings, or about an earlier release that requires others. */
+  writeVerbatim(): void;
   read(path: string): string;
   /** Runs a script in which `mesosc` is the build under test. */
   run(script: string, options?: JobOptions): Job;
@@ -46,11 +50,6 @@ export interface Controller {
   readonly rollouts: Result[];
 }
 
-/** Hides the tests' own mesosc.json, because an earlier release rejects the codes that it lacks. */
-export function prepareForOldRelease(checkout: Checkout): void {
-  checkout.write("mesosc.json", "{}");
-}
-
 let jobCount = 0;
 
 export function openCheckout(folder: string, controller: Controller): Checkout {
@@ -64,7 +63,9 @@ export function openCheckout(folder: string, controller: Controller): Checkout {
     ...controller.sshVariables,
     ANSIBLE_TIMEOUT: String(scaledSeconds(10)),
   };
-  const write = (path: string, content: string): void => writeFileSync(join(folder, path), content);
+  let isVerbatim = false;
+  const write = (path: string, content: string): void =>
+    (path.endsWith(".mesos") && !isVerbatim ? writeCluster : writeFileSync)(join(folder, path), content);
 
   function run(script: string, { container, deadline = 300 }: JobOptions = {}): Job {
     const id = ++jobCount;
@@ -105,6 +106,7 @@ export function openCheckout(folder: string, controller: Controller): Checkout {
   return {
     folder,
     write,
+    writeVerbatim: () => void (isVerbatim = true),
     read: (path) => readFileSync(join(folder, path), "utf8"),
     run,
     rollOut(clusterFile, args = "", options = {}) {

@@ -9,10 +9,10 @@ test("a test of the sources needs no build", () => {
 });
 
 test.each([
-  ["directly", "surfaces/cli/process"],
+  ["directly", "surfaces/cli/process.slow"],
   ["through a test helper", "surfaces/lsp/hover"],
   ["through a script", "system/walkthrough"],
-  ["as a package", "surfaces/library"],
+  ["as a package", "surfaces/library.slow"],
 ])("a test that runs the bundle %s needs a build", (_, name) => {
   expect(usesBuild([unit("grammar/parser"), unit(name)])).toBe(true);
 });

@@ -4,7 +4,7 @@ import { temporaryFolder } from "../../helpers/folder.ts";
 import { lacks } from "../../helpers/needs.ts";
 import { Checkout, findingsIn } from "./verdicts/checkout.ts";
 
-const source = `cluster shop { os = debian12  firewall = none  versions { mesos = 1.11.0 } }
+const source = `cluster shop { os = ubuntu26.04  firewall = none  versions { mesos = 1.11.0 } }
 node * from json("hosts.json")
 ensemble main on role = zookeeper
 masters on role = master

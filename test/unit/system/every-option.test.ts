@@ -14,7 +14,7 @@ import { reveal } from "../../../src/support/secret.ts";
 import type { DaemonTarget } from "../../../src/compiler/targets/target.ts";
 import { groupBy } from "../../../src/support/group-by.ts";
 import { linkedBuiltinTargets } from "../../../src/compiler/workspace/workspace.ts";
-import { analysisOf } from "../../helpers/analyze.ts";
+import { specificAnalysisOf } from "../../helpers/analyze.ts";
 import { expectGolden } from "../../helpers/golden.ts";
 import { goldenCaseInput } from "../../helpers/golden-case.ts";
 
@@ -84,7 +84,7 @@ function compileCase(name: string, release: string): CompiledCase {
   expect(wanted.filter((facts) => !settings.has(facts.name)).map((facts) => facts.name)).toEqual([]);
   expect(left.size).toBeLessThan(8);
 
-  const { checked, diagnostics } = analysisOf(files, given);
+  const { checked, diagnostics } = specificAnalysisOf(files, given);
   if (checked === undefined) throw new Error(printText(diagnostics, plain));
   const nodes = [...generate(checked).nodes()];
   const node = nodes.find(({ record }) => record.services.some(({ program }) => program === name));

@@ -7,9 +7,10 @@ import { parse } from "../../../src/compiler/syntax/parse.ts";
 import { diagnosticsOf } from "../../helpers/analyze.ts";
 import { fewOf, runs, someOf } from "../../helpers/fuzz.ts";
 import { validCluster } from "../../helpers/valid-cluster.ts";
+import { stated } from "../../helpers/statements.ts";
 
 /** Has one mistake in each of several roles. `dependencies` lists the declarations that each mistake depends on. */
-const clusterFile = `cluster c { versions { mesos = 1.4.3 } }
+const clusterFile = `cluster c { os = ubuntu26.04  firewall = none  cgroups = v1  versions { mesos = 1.4.3 } }
 let port = 5052
 group spare = s[3..4]
 node m[1..3] at 10.0.0.[1..3] { rack = r1 }
@@ -71,7 +72,7 @@ function codesIn(found: readonly Diagnostic[]): string[] {
 
 /** New codes outside of a declaration that itself has an error. */
 function followOnErrors(text: string, declaration: Declaration, instead: string, before: readonly string[]): string[] {
-  const found = diagnosticsOf(replaceIn(text, declaration, instead));
+  const found = diagnosticsOf(replaceIn(text, declaration, instead), { unstated: true });
   const isInside = ({ span }: Diagnostic): boolean =>
     span.start >= declaration.start - 1 && span.start <= declaration.start + instead.length + 1;
   if (!found.some((each) => isInside(each) && each.code.severity === "error")) return [];
@@ -136,7 +137,8 @@ const typing = fc.tuple(
 
 test("both properties hold in any cluster", async () => {
   await fc.assert(
-    fc.property(typing, ([text, which, where]) => {
+    fc.property(typing, ([generated, which, where]) => {
+      const text = stated(generated);
       const declarations = declarationsOf(text);
       const declaration = declarations[Math.floor(which * declarations.length)];
       if (declaration === undefined) throw new Error("the cluster has no declarations");

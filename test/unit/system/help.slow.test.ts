@@ -5,7 +5,7 @@ import { firstOfEach } from "../../../src/support/group-by.ts";
 import { codes } from "../../../src/surfaces/explain/codes.generated.ts";
 import { assignment, clusterOwner } from "../../../src/compiler/diagnostics/advice.ts";
 import { linkedBuiltinTargets } from "../../../src/compiler/workspace/workspace.ts";
-import { diagnosticsOf, offByDefault } from "../../helpers/analyze.ts";
+import { commonNotices, diagnosticsOf } from "../../helpers/analyze.ts";
 import { applyRemedy } from "../../helpers/apply-remedy.ts";
 import { corpus, misconfigurations, type CorpusEntry } from "../../helpers/corpus.ts";
 import { exampleData, shownClusters } from "../../helpers/doc-pages.ts";
@@ -13,6 +13,7 @@ import { followHelp, type Outcome } from "../../helpers/follow-help.ts";
 import { changedHelpClusters, helpClusters } from "../../helpers/help-clusters.ts";
 import { proseHelp } from "../../helpers/prose-help.ts";
 import { timeoutOf } from "../../helpers/suites.ts";
+import { statementCodes } from "../../helpers/statements.ts";
 
 /** Smallest first, so that each kind of help is repeated with a small cluster. */
 const clusters: readonly CorpusEntry[] = [
@@ -32,9 +33,11 @@ const systems = firstOfEach(linkedBuiltinTargets().platforms, ([, platform]) =>
   JSON.stringify({ ...platform, name: "", title: "" }),
 ).map(([name]) => name);
 
-/** Almost every cluster gets these notices, so each of their texts is followed only once. */
+const commonCodes = new Set([...statementCodes, ...commonNotices]);
+
+/** Almost every cluster gets these codes, so each of their texts is followed only once. */
 function isRepeatedNotice(code: string, help: string, seen: ReadonlySet<string>): boolean {
-  return offByDefault.includes(code) && seen.has(`${code} ${help}`);
+  return commonCodes.has(code) && seen.has(`${code} ${help}`);
 }
 
 function kindOf({ code, help }: Outcome): string {

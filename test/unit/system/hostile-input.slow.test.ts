@@ -1,13 +1,14 @@
 // Huge, binary and malicious inputs yield ordinary diagnostics.
 import { describe, expect, test } from "vitest";
 import { generate } from "../../../src/compiler/generate/generate.ts";
-import { analysisOf } from "../../helpers/analyze.ts";
+import { specificAnalysisOf } from "../../helpers/analyze.ts";
 
-const valid = "cluster c\nnode m[1..3] at 10.0.0.[1..3]\nensemble main on m[1..3]\nmasters on m[1..3]\n";
+const valid =
+  "cluster c { os = ubuntu26.04  firewall = none  versions { mesos = 1.11.0 } }\nnode m[1..3] at 10.0.0.[1..3]\nensemble main on m[1..3]\nmasters on m[1..3]\n";
 
 /** The diagnostic codes of a source, after checking that all spans are inside it. */
 function codes(text: string): string[] {
-  const { diagnostics } = analysisOf(text);
+  const { diagnostics } = specificAnalysisOf(text, { unstated: true });
   for (const { span } of diagnostics) {
     expect(span.start).toBeGreaterThanOrEqual(0);
     expect(span.end).toBeLessThanOrEqual(text.length);
@@ -43,7 +44,7 @@ test("a pattern for a billion nodes is rejected without expanding it", () => {
 });
 
 describe("names cannot become paths", () => {
-  const isRejected = (text: string): boolean => analysisOf(text).checked === undefined;
+  const isRejected = (text: string): boolean => specificAnalysisOf(text).checked === undefined;
   test.each(["../../etc/passwd", "/etc/passwd", "..", ".", "a/../../b", "mesosc.json", "con\u0000", "a\nb"])(
     "node %j",
     (name) => {
@@ -55,7 +56,7 @@ describe("names cannot become paths", () => {
     expect(isRejected(`${valid}framework marathon as ${name} on m1\n`)).toBe(true);
   });
   test("a path cannot contain `..`", () => {
-    const { checked } = analysisOf(
+    const { checked } = specificAnalysisOf(
       valid.replace("m[1..3]\nmasters", 'm[1..3] { dataDir = "/a/../../../etc" }\nmasters'),
     );
     expect(checked === undefined).toBe(true);
@@ -69,7 +70,7 @@ describe("values cannot become code", () => {
 masters on m[1..3] { cluster = "${nasty}"  environment { X = "${nasty}" } }
 agents on s1 { packaging = tarball  attributes { rack = r1 }  environment { X = "${nasty}" } }
 framework chronos on m[1..2] { packaging = tarball  jvm { version = 8 }  mesos_framework_name = "${nasty}"  environment { X = "${nasty}" }  zk_path = /chronos }\n`;
-    const { checked, diagnostics } = analysisOf(clusterFile);
+    const { checked, diagnostics } = specificAnalysisOf(clusterFile);
     expect(diagnostics.map(({ code }) => code.code)).toEqual(os === "debian7" ? ["service-not-enabled"] : []);
     if (checked === undefined) throw new Error("the cluster has errors");
     for (const { node, files } of generate(checked).nodes()) {

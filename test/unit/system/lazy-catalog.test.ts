@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { linkTargets } from "../../../src/compiler/targets/link.ts";
 import { builtinTargets } from "../../../src/compiler/workspace/builtin-targets.ts";
 import type { Source } from "../../../src/compiler/text/source.ts";
-import { diagnosticsOf } from "../../helpers/analyze.ts";
+import { specificDiagnosticsOf } from "../../helpers/analyze.ts";
 
 /** The built-in targets, with a set that records which option files were read. */
 function watchedTargets() {
@@ -37,7 +37,9 @@ test.each([
   ["environment { LIBPROCESS_NUM_WORKER_THREADS = 8 }", ["mesos-master", "variables/libprocess", "zookeeper"]],
 ])("masters { %s }", (more, expected) => {
   const { targets, read } = watchedTargets();
-  expect(diagnosticsOf(clusterFile(more), { targets }).filter(({ code }) => code.severity === "error")).toEqual([]);
+  expect(specificDiagnosticsOf(clusterFile(more), { targets }).filter(({ code }) => code.severity === "error")).toEqual(
+    [],
+  );
   expect([...read].sort()).toEqual(expected);
 });
 
@@ -52,7 +54,7 @@ test("the rules of options that no role sets cost the same for one role and for 
       { length: roles },
       (_, at) => `node a${at} at 10.0.1.${at + 1}\nagents a${at} on a${at}\n`,
     );
-    expect(diagnosticsOf(clusterFile("") + agents.join(""), { targets })).toEqual([]);
+    expect(specificDiagnosticsOf(clusterFile("") + agents.join(""), { targets })).toEqual([]);
     return reads;
   };
   expect(readsWith(50)).toBe(readsWith(1));

@@ -5,7 +5,7 @@ import fastGlob from "fast-glob";
 import { describe, expect, test } from "vitest";
 import { codes } from "../../../src/surfaces/explain/codes.generated.ts";
 import { describe as inWords } from "../../../src/compiler/diagnostics/describe.ts";
-import { diagnosticsOf } from "../../helpers/analyze.ts";
+import { specificDiagnosticsOf } from "../../helpers/analyze.ts";
 import { drawMarked, markOf, readMarked } from "../../helpers/marked.ts";
 
 const folder = fileURLToPath(new URL("../../../fixtures/misconfigurations", import.meta.url));
@@ -27,7 +27,7 @@ describe.each(names)("%s", (name) => {
 
   test(first.replace(/^# /, ""), () => {
     const { clusterFile: program } = readMarked(text);
-    const found = diagnosticsOf(program, { environment });
+    const found = specificDiagnosticsOf(program, { environment, unstated: true });
     expect(drawMarked(program, found.map(markOf))).toBe(text);
     expect(found.map((each) => `# ${each.code.code}: ${inWords(each).message}`)).toEqual(expected);
   });

@@ -1,12 +1,17 @@
 // Inputs that are valid but doubtful, or that follow the habits of other tools: each gets its cause and a remedy.
 import { describe, expect, test } from "vitest";
-import { describe as inWords } from "../../../src/compiler/diagnostics/describe.ts";
-import { applyFix } from "../../../src/compiler/diagnostics/fixes.ts";
+import { describe as inWords, fullText } from "../../../src/compiler/diagnostics/describe.ts";
 import { printSnapshot } from "../../../src/compiler/emit/snapshot.ts";
 import { generate } from "../../../src/compiler/generate/generate.ts";
 import { sectionWords } from "../../../src/compiler/syntax/syntax.ts";
 import { printPlan } from "../../../src/operations/plan/output/print-plan.ts";
-import { analysisOf, diagnosticsOf, settingsWith, type Files } from "../../helpers/analyze.ts";
+import {
+  applyToOwnText,
+  diagnosticsOf,
+  specificAnalysisOf,
+  specificDiagnosticsOf,
+  type Files,
+} from "../../helpers/analyze.ts";
 import { planBetween } from "../../helpers/plan.ts";
 
 const given = {
@@ -30,8 +35,8 @@ masters on m* { ${masters} }
 agents on a* { ${agents} }
 `;
 
-function reported(files: Files, settings = settingsWith()): string[] {
-  return diagnosticsOf(files, { ...given, settings }).map((each) => {
+function reported(files: Files): string[] {
+  return specificDiagnosticsOf(files, given).map((each) => {
     const { message, label = "", help = "" } = inWords(each);
     return `${each.code.severity} ${each.code.code}: ${message}; ${label}; ${help}`;
   });
@@ -119,8 +124,8 @@ test.each([
   ["environment { A = CORP\\me }", /must be in quotes/, 'environment { A = "CORP\\\\me" }'],
 ])("%s has one error, and only a fix that its author would expect", (written, expected, fixed) => {
   expect(reported(inEnsemble(written))).toEqual([expect.stringMatching(expected)]);
-  const fixes = diagnosticsOf(inEnsemble(written), given).flatMap(({ fix }) =>
-    fix ? [...applyFix(fix).values()] : [],
+  const fixes = specificDiagnosticsOf(inEnsemble(written), given).flatMap(({ fix }) =>
+    fix ? [...applyToOwnText(fix).values()] : [],
   );
   expect(fixes).toEqual(fixed === undefined ? [] : [inEnsemble(fixed)]);
 });
@@ -136,30 +141,31 @@ test.each<[Files, RegExp]>([
 });
 
 test("information waits until the errors are fixed", () => {
-  const settings = settingsWith("logs-unpruned");
-  expect(reported(mesos('log_dir = "/logs"'), settings)).toEqual([expect.stringMatching(/^information/)]);
-  expect(reported(mesos('log_dir = "/logs"  quorum = 1'), settings)).toEqual([expect.stringMatching(/^error/)]);
+  const codesOf = (text: string): string[] => diagnosticsOf(text).map(({ code }) => code.code);
+  expect(codesOf(mesos('log_dir = "/logs"'))).toContain("logs-unpruned");
+  expect(codesOf(mesos('log_dir = "/logs"  quorum = 1'))).toEqual(["quorum-wrong"]);
 });
 
 describe("risky defaults are announced", () => {
-  const settings = settingsWith("tasks-unrestricted");
   const credentials = 'credentials = [{ principal: a, secret: secret("env:X") }]';
   const authenticated = `${credentials}  authenticate_frameworks = true  authenticate_http_frameworks = true  http_framework_authenticators = basic`;
   const announced = (text: string): string[] =>
-    reported(text, settings).filter((each) => each.startsWith("information"));
+    diagnosticsOf(text, given)
+      .filter(({ code }) => code.code === "tasks-unrestricted")
+      .map((each) => fullText(inWords(each)));
 
   test("anyone can run tasks, unless a firewall prevents that, even if frameworks authenticate", () => {
     expect(announced(mesos(""))).toEqual([expect.stringContaining("can run or kill tasks")]);
     expect(announced(mesos(authenticated))).toEqual([
       expect.stringContaining("missing: `authenticate_http_readwrite`"),
     ]);
-    expect(announced(mesos("", "", "firewall = nftables")).join()).not.toContain("tasks-unrestricted");
+    expect(announced(mesos("", "", "firewall = nftables"))).toEqual([]);
   });
 });
 
 describe("a section and a map are interchangeable", () => {
   function meaningOf(files: Files): string {
-    const { checked, diagnostics } = analysisOf(files, given);
+    const { checked, diagnostics } = specificAnalysisOf(files, given);
     if (checked === undefined) throw new Error(diagnostics.map((each) => inWords(each).message).join("\n"));
     const { ssh, certificates } = checked;
     return printSnapshot(generate(checked)) + JSON.stringify([ssh, certificates.validitySeconds]);

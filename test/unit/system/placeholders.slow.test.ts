@@ -4,10 +4,8 @@ import { describe as inWords, fullText } from "../../../src/compiler/diagnostics
 import { printSnapshot } from "../../../src/compiler/emit/snapshot.ts";
 import { snapshotDifference } from "../../../src/compiler/emit/snapshot-diff.ts";
 import { generate } from "../../../src/compiler/generate/generate.ts";
-import { noSettings } from "../../../src/compiler/settings/settings.ts";
 import { linkedBuiltinTargets } from "../../../src/compiler/workspace/workspace.ts";
 import { analysisOf } from "../../helpers/analyze.ts";
-import { withoutStatements } from "../../helpers/test-run.ts";
 import { mesosc } from "../../helpers/cli.ts";
 import { corpus, goldenCaseInputs } from "../../helpers/corpus.ts";
 
@@ -18,7 +16,7 @@ const ofAnyKind = /(?<![${])\{\{?[\w+]+\}\}?/g;
 test("the diagnostics of all cluster files in the repository have no placeholder that the file lacks", () => {
   const leaks = corpus().flatMap(({ name, files, given }) => {
     const source = Object.values(files).join("\n");
-    const { diagnostics } = analysisOf(files, { ...given, settings: { ...noSettings, severities: withoutStatements } });
+    const { diagnostics } = analysisOf(files, given);
     const found = diagnostics.flatMap((each) => fullText(inWords(each)).match(ofAnyKind) ?? []);
     return found.filter((each) => !source.includes(each)).map((each) => `${name}: ${each}`);
   });

@@ -11,7 +11,7 @@ import { settingsIn } from "../../../src/operations/deploy/service-script.ts";
 import { reveal } from "../../../src/support/secret.ts";
 import { analysisOf } from "../../helpers/analyze.ts";
 import { mesosc } from "../../helpers/cli.ts";
-import { contentsOf, temporaryFolder } from "../../helpers/folder.ts";
+import { contentsOf, temporaryFolder, writeCluster } from "../../helpers/folder.ts";
 import { startEditorInProcess } from "../surfaces/lsp/editor.ts";
 import { serviceLines } from "../../../src/operations/state/lines.ts";
 
@@ -48,7 +48,7 @@ function project(text: string) {
   const folder = temporaryFolder({ "c.mesos": text });
   return {
     folder,
-    edit: (edited: string) => writeFileSync(join(folder, "c.mesos"), edited),
+    edit: (edited: string) => writeCluster(join(folder, "c.mesos"), edited),
     async run(command: string) {
       const { exitCode, results, messages } = await mesosc(command.split(" "), { folder });
       return { exitCode, results, text: results + messages };

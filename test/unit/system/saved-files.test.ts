@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { describe } from "../../../src/compiler/diagnostics/describe.ts";
 import { maxValueSize } from "../../../src/support/limits.ts";
 import { mesosc } from "../../helpers/cli.ts";
-import { diagnosticsOf } from "../../helpers/analyze.ts";
+import { specificDiagnosticsOf } from "../../helpers/analyze.ts";
 import { temporaryFolder } from "../../helpers/folder.ts";
 
 function found(setting: string, content = ""): readonly string[] {
@@ -11,7 +11,7 @@ function found(setting: string, content = ""): readonly string[] {
 node m[1..3] at 10.0.0.[1..3]
 ensemble main on m*
 masters on m* { ${setting} }`;
-  return diagnosticsOf(text, { otherFiles: { given: content } }).map((diagnostic) => {
+  return specificDiagnosticsOf(text, { otherFiles: { given: content } }).map((diagnostic) => {
     const { message, help = "" } = describe(diagnostic);
     return `${message}: ${help}`;
   });

@@ -48,7 +48,7 @@ framework marathon on m[1..2] {
   mesos_user = root
 }
 framework chronos on m[1..2] { http_credentials = secret("env:CHRONOS")  zk_path = /chronos  chronos.user = root }
-framework singularity on m3 { environment { TOKEN = secret("env:UNIT") } }
+framework singularity on m3 { version = 1.5.0  environment { TOKEN = secret("env:UNIT") } }
 let SECRET = secret("env:WEB")
 `;
 

@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { applyFix } from "../../../src/compiler/diagnostics/fixes.ts";
 import { describe as inWords } from "../../../src/compiler/diagnostics/describe.ts";
-import { diagnosticsOf } from "../../helpers/analyze.ts";
+import { specificDiagnosticsOf } from "../../helpers/analyze.ts";
 
 const valid = {
   cluster: "cluster c",
@@ -17,7 +17,7 @@ function clusterFile(instead: Partial<Record<keyof typeof valid | "more", string
 }
 
 function messagesOf(text: string): string[] {
-  return diagnosticsOf(text).map((diagnostic) => `${diagnostic.code.code}: ${inWords(diagnostic).message}`);
+  return specificDiagnosticsOf(text).map((diagnostic) => `${diagnostic.code.code}: ${inWords(diagnostic).message}`);
 }
 
 test("the cluster file without typos is valid", () => {
@@ -62,7 +62,7 @@ describe("typos with a fix", () => {
     ],
   ])("%o", (instead, sentence) => {
     const text = clusterFile(instead);
-    const found = diagnosticsOf(text).filter(({ code }) => code.severity !== "information");
+    const found = specificDiagnosticsOf(text).filter(({ code }) => code.severity !== "information");
     expect(found.map((diagnostic) => `${diagnostic.code.code}: ${inWords(diagnostic).message}`)).toEqual([sentence]);
     const fix = found[0]?.fix;
     const afterFix = fix === undefined ? undefined : [...applyFix(fix).values()][0];
@@ -123,19 +123,19 @@ describe("terms from other tools", () => {
     [{ ensemble: "ensemble main on m[1..3] { user { kafka = k } }" }, "`users`"],
     [{ ensemble: "ensemble main on m[1..3] { docker = true }" }, "`packaging = container`"],
   ])("%o", (instead, expected) => {
-    const [first] = diagnosticsOf(clusterFile(instead));
+    const [first] = specificDiagnosticsOf(clusterFile(instead));
     const { label = "", help = "" } = first === undefined ? {} : inWords(first);
     expect(`${label} ${help}`).toContain(expected);
   });
 });
 
 test("a synonym for a keyword gets a suggestion", () => {
-  const [diagnostic] = diagnosticsOf(clusterFile({ more: "slaves on m[1..3]" }));
+  const [diagnostic] = specificDiagnosticsOf(clusterFile({ more: "slaves on m[1..3]" }));
   expect(diagnostic?.data).toMatchObject({ nearest: "agents" });
 });
 
 test("a property name of JavaScript objects gets no suggestion", () => {
-  const [diagnostic] = diagnosticsOf(clusterFile({ more: "constructor on m[1..3]" }));
+  const [diagnostic] = specificDiagnosticsOf(clusterFile({ more: "constructor on m[1..3]" }));
   expect(diagnostic?.data).toMatchObject({ keyword: "constructor", nearest: undefined });
 });
 
@@ -155,9 +155,9 @@ test("a fragment of a cluster file gets a single error", () => {
 test("an include pattern does not match the including file", () => {
   const { cluster, ...others } = valid;
   const files = { "cluster.mesos": `${cluster}\ninclude "*.mesos"\n`, "rest.mesos": Object.values(others).join("\n") };
-  expect(diagnosticsOf(files)).toEqual([]);
+  expect(specificDiagnosticsOf(files)).toEqual([]);
   const alone = { "cluster.mesos": `${clusterFile({})}include "*.mesos"\n` };
-  expect(diagnosticsOf(alone).map((diagnostic) => inWords(diagnostic).message)).toEqual([
+  expect(specificDiagnosticsOf(alone).map((diagnostic) => inWords(diagnostic).message)).toEqual([
     "cannot include `*.mesos`: no other file matches",
   ]);
 });

@@ -2,26 +2,20 @@
 import { describe, expect, test } from "vitest";
 import { inVersionRange } from "../../../src/compiler/catalog/version.ts";
 import { generate } from "../../../src/compiler/generate/generate.ts";
-import { noSettings } from "../../../src/compiler/settings/settings.ts";
 import { productVersions } from "../../../src/compiler/targets/facts/product-versions.ts";
 import { defaultPlatform } from "../../../src/compiler/targets/defaults.ts";
 import type { DaemonTarget, Platform } from "../../../src/compiler/targets/target.ts";
 import { reveal } from "../../../src/support/secret.ts";
 import { analysisOf } from "../../helpers/analyze.ts";
 import { packagingSettings, targets } from "../../helpers/init.ts";
+import { exceptCodes } from "../../helpers/exceptions.ts";
 
 /** Any other code fails the test. Add one only if it describes no default that causes a wrong result, lost data or a leak. */
-const acceptedCodes = [
-  // A service that doesn't start.
-  "java-unsupported",
-  "port-clash",
-  "service-not-enabled",
-  // A version that the file names.
-  "version-end-of-life",
-  "version-vulnerable",
-  // Who may connect.
-  "tasks-unrestricted",
-];
+const exceptions = exceptCodes({
+  "the service doesn't start": ["java-unsupported", "port-clash", "service-not-enabled"],
+  "the file names the version": ["version-end-of-life", "version-vulnerable"],
+  "the file says `firewall = none`": ["tasks-unrestricted"],
+});
 
 /** The settings that have no default. */
 const statements: Readonly<Record<string, string>> = {
@@ -72,7 +66,7 @@ function* smallestClusters(daemon: DaemonTarget, packaging: string) {
     const block = smallestBlock(daemon, packaging, platform);
     if (block === undefined) continue;
     for (const init of Object.keys(platform.inits)) {
-      const analysis = analysisOf(smallestCluster(daemon, block, platform, init), { settings: noSettings });
+      const analysis = analysisOf(smallestCluster(daemon, block, platform, init), { unstated: true });
       yield { name: `${platform.name} with ${init}`, platform, ...analysis };
     }
   }
@@ -83,7 +77,7 @@ describe.each([...targets.daemons.values()])("$name", (daemon) => {
     const clusters = [...smallestClusters(daemon, packaging)];
     expect(clusters.length).toBeGreaterThan(10);
     for (const { name, platform, diagnostics, checked } of clusters) {
-      const codes = diagnostics.map(({ code }) => code.code).filter((code) => !acceptedCodes.includes(code));
+      const codes = diagnostics.map(({ code }) => code.code).filter((code) => !exceptions.excuse(code));
       const packaged = platform.packages?.["zookeeper"] ?? "unknown";
       const lacksSafePackage = packaging === "debian" && /^(?:3\.4\.|unknown)/.test(packaged);
       // Apache Kafka bundles 3.8.4, and Confluent Platform a fixed version.
@@ -108,3 +102,5 @@ describe.each([...targets.daemons.values()])("$name", (daemon) => {
     }
   });
 });
+
+exceptions.testAllAreNeeded();

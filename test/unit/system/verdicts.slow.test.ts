@@ -9,6 +9,7 @@ import { Random } from "../../helpers/oracle/random.ts";
 import { startEditor } from "../surfaces/lsp/editor.ts";
 import { environment, generateEdit, listedEdits, moreEdits } from "./verdicts/edits.ts";
 import { mentions, referenceIn, runTrial, type Trial } from "./verdicts/trial.ts";
+import { statedFiles } from "../../helpers/statements.ts";
 
 const { numRuns, seed } = runs(Number(process.env["VERDICT_EDITS"] ?? 60));
 
@@ -38,7 +39,11 @@ test.skipIf(lacks("git", "bash"))("an edit has one verdict, and the manual's job
     withoutSecrets: await startEditor({}, options),
   };
   const generated = Array.from({ length: numRuns }, (_, index) => generateEdit(seed, index));
-  const edits = [...listedEdits, ...(isFull ? moreEdits : []), ...generated];
+  const edits = [...listedEdits, ...(isFull ? moreEdits : []), ...generated].map((edit) => ({
+    ...edit,
+    before: statedFiles(edit.before),
+    after: statedFiles(edit.after),
+  }));
   const trials: Trial[] = [];
   for (const [index, edit] of edits.entries()) {
     const folder = temporaryFolder();

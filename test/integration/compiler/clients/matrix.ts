@@ -10,6 +10,7 @@ import { lacks } from "../../../helpers/needs.ts";
 import { certify } from "../../../e2e/boot/certificates.ts";
 import { closeLabs, openLab } from "../../../e2e/boot/lab.ts";
 import { patroni, type Product } from "./products.ts";
+import { stated } from "../../../helpers/statements.ts";
 
 /** Leaves the TLS versions at their defaults, which differ between the two servers. */
 const tls = `clientPort = 0  secureClientPort = 2281
@@ -90,7 +91,7 @@ client ${product.name} as app { zk = main/app  session_timeout = 120s }
       const folder = temporaryFolder({ "c.mesos": text, "zk1.log": "" });
       const serverLog = (): string => readFileSync(join(folder, "zk1.log"), "utf8");
       await createCertificates(folder, mode);
-      await (await compile({ source: { text }, folder, environment })).write("out");
+      await (await compile({ source: { text: stated(text) }, folder, environment })).write("out");
       const lab = await openLab("10.76.0.254");
       onTestFinished(closeLabs);
 

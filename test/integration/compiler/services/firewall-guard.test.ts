@@ -3,7 +3,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { mesosc } from "../../../helpers/cli.ts";
-import { temporaryFolder } from "../../../helpers/folder.ts";
+import { temporaryFolder, writeCluster } from "../../../helpers/folder.ts";
 import { aService, definition } from "../../../helpers/init.ts";
 import { lacks } from "../../../helpers/needs.ts";
 import { readJob } from "../../../helpers/upstart/job.ts";
@@ -37,7 +37,7 @@ describe.skipIf(lacks("namespaces", "iproute2", "nft"))("the firewall guard", ()
 
   beforeAll(async () => {
     for (const [name, source] of Object.entries(clusters)) {
-      writeFileSync(join(folder, `${name}.mesos`), source);
+      writeCluster(join(folder, `${name}.mesos`), source);
       const outcome = await mesosc(["compile", `${name}.mesos`, "--format", "ansible", "--output", name], { folder });
       if (outcome.exitCode !== 0) throw new Error(JSON.stringify(outcome));
     }

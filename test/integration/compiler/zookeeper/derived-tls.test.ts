@@ -6,7 +6,7 @@ import { connect, type ConnectionOptions } from "node:tls";
 import { expect, onTestFinished, test } from "vitest";
 import { exampleCaCertificate, exampleKeyStore } from "../../../../src/compiler/checks/tls/example-certificate.ts";
 import { mesosc } from "../../../helpers/cli.ts";
-import { temporaryFolder } from "../../../helpers/folder.ts";
+import { temporaryFolder, writeCluster } from "../../../helpers/folder.ts";
 import { waitTimeout } from "../../../helpers/timeouts.ts";
 import { lacks } from "../../../helpers/needs.ts";
 import { installed, maven } from "../clients/products.ts";
@@ -22,7 +22,7 @@ const home = !lacks("java", "mvn", "zookeeper")
 const network = `127.${128 + ((process.pid >> 8) % 127)}.${process.pid % 256}`;
 
 async function compile(folder: string, text: string): Promise<void> {
-  writeFileSync(join(folder, "cluster.mesos"), text);
+  writeCluster(join(folder, "cluster.mesos"), text);
   for (const words of [["certs"], ["compile", "-o", "out"]]) {
     const { exitCode, messages } = await mesosc(words, { folder });
     expect(exitCode, messages).toBe(0);

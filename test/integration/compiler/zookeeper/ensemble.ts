@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect } from "vitest";
 import { compile } from "../../../../src/surfaces/library/api.ts";
 import { mesosc } from "../../../helpers/cli.ts";
-import { temporaryFolder } from "../../../helpers/folder.ts";
+import { temporaryFolder, writeCluster } from "../../../helpers/folder.ts";
 import { lacks } from "../../../helpers/needs.ts";
 import { eventually } from "../../../e2e/boot/eventually.ts";
 import { openLab } from "../../../e2e/boot/lab.ts";
@@ -78,10 +78,10 @@ export async function openEnsemble(jars = "") {
     },
     /** Starts or restarts the nodes with the files of this cluster. */
     async start(text: string, ...nodes: readonly string[]): Promise<void> {
-      writeFileSync(join(folder, "c.mesos"), text);
+      writeCluster(join(folder, "c.mesos"), text);
       if (text.includes("tls = true")) await command("certs");
       const out = `out${compiles++}`;
-      await (await compile({ source: { text }, folder, environment: passwords })).write(out);
+      await (await compile({ source: { file: "c.mesos" }, folder, environment: passwords })).write(out);
       const restart = `cd "$1"
         [ ! -e "$3.pid" ] || while kill -9 "$(cat "$3.pid")"; do sleep 0.1; done
         exec >"$3.log" 2>&1

@@ -11,6 +11,7 @@ import { lacks } from "../../../helpers/needs.ts";
 import { certify } from "../../../e2e/boot/certificates.ts";
 import { eventually } from "../../../e2e/boot/eventually.ts";
 import { closeLabs, openLab, type Lab } from "../../../e2e/boot/lab.ts";
+import { writeCluster } from "../../../helpers/folder.ts";
 
 const environment = { KAFKA_PASSWORD: "s3cret", QUORUM_PASSWORD: "b3tween-servers" };
 const jaasFile = `Client { org.apache.zookeeper.server.auth.DigestLoginModule required username="kafka" password="s3cret"; };`;
@@ -61,7 +62,7 @@ describe.skipIf(!canRun || newer === undefined).each([
     const compiled = await compile({ source: { text }, folder, environment });
     await compiled.write(name);
     void runOnNode(name, `${serve} >"${folder}/zk1.log" 2>&1`);
-    writeFileSync(join(folder, "c.mesos"), text);
+    writeCluster(join(folder, "c.mesos"), text);
     return (await mesosc(["client-config", "c.mesos", "--for", "zkcli"], { folder, environment })).results;
   }
 

@@ -6,7 +6,7 @@ import { mesosc } from "../../../helpers/cli.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
 import { run } from "../../../helpers/installed.ts";
 import { lacks } from "../../../helpers/needs.ts";
-import { stateTaskUsers } from "../../../releases/old-defaults.ts";
+import { addRequiredSettings } from "../../../releases/old-defaults.ts";
 import { joinedScripts, printedBy } from "./host-scripts.ts";
 
 const take = (holder: string, replaces = ""): string =>
@@ -219,10 +219,10 @@ secret_digests=$'users 33\\npassword 22'; pack a main; bash /programs/a.sh compa
       "-C",
       folder,
     ]);
-    stateTaskUsers(folder);
     // With Java 11, Marathon's private file differs from that of version 0.4.0 only in its header.
     const source = join(folder, "secrets.mesos");
     writeFileSync(source, readFileSync(source, "utf8").replace("debian12", "debian11"));
+    addRequiredSettings(folder);
     const compile = (out: string, TOKEN: string) =>
       mesosc(["compile", "secrets.mesos", "-o", out, "--format", "ansible"], {
         folder,

@@ -10,6 +10,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import { mesosc } from "../../../helpers/cli.ts";
 import { runAsync } from "../../../helpers/installed.ts";
 import { lacks } from "../../../helpers/needs.ts";
+import { writeCluster } from "../../../helpers/folder.ts";
 
 const address = "127.8.1.1";
 const folder = mkdtempSync(join(tmpdir(), "health-"));
@@ -33,7 +34,7 @@ function pages(texts: Readonly<Record<string, string>>, credentials?: string): R
 /** The state that the playbook's probe reports for a service of a single-node cluster. */
 async function stateOf(service: string, roles: string, versions = "mesos = 1.4.1"): Promise<string> {
   const text = `cluster c { os = debian12  versions { ${versions} } }\nnode n at ${address}\n${roles}`;
-  writeFileSync(join(folder, "c.mesos"), text);
+  writeCluster(join(folder, "c.mesos"), text);
   const words = ["compile", "c.mesos", "-o", "out", "--format", "ansible", "--force", "--undeployed"];
   const { exitCode, messages } = await mesosc(words, { folder });
   if (exitCode !== 0) throw new Error(messages);

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { mesosc } from "../../../helpers/cli.ts";
-import { temporaryFolder } from "../../../helpers/folder.ts";
+import { temporaryFolder, writeCluster } from "../../../helpers/folder.ts";
 import { runAsync } from "../../../helpers/installed.ts";
 import { lacks } from "../../../helpers/needs.ts";
 import { eventually, makeProcesses } from "../../simulators/harness/processes.ts";
@@ -70,7 +70,7 @@ test.skipIf(!isReady).each(["0.19.1", "0.23.1", "1.11.0"])(
     const folder = temporaryFolder({});
     onTestFinished(() => processes.stopAll());
     const text = clusterText(folder, version);
-    writeFileSync(join(folder, "c.mesos"), text);
+    writeCluster(join(folder, "c.mesos"), text);
     const service = version.startsWith("0") ? "mesos-slave" : "mesos-agent";
     const cluster = await startCluster(
       processes,

@@ -5,7 +5,7 @@ import { mesosc } from "../../../helpers/cli.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
 import { run } from "../../../helpers/installed.ts";
 import { lacks } from "../../../helpers/needs.ts";
-import { stateTaskUsers } from "../../../releases/old-defaults.ts";
+import { addRequiredSettings } from "../../../releases/old-defaults.ts";
 import { printedBy } from "./host-scripts.ts";
 
 /** `state OUT` prints how `gather` classifies the agent. */
@@ -34,7 +34,7 @@ describe.skipIf(lacks("namespaces", "iproute2"))("the scripts of a service", () 
       "-C",
       folder,
     ]);
-    stateTaskUsers(folder);
+    addRequiredSettings(folder);
     for (const [out, AGENT_PASSWORD] of [
       ["same", "opensesame"],
       ["other", "rotated"],

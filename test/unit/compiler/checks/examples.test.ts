@@ -1,11 +1,14 @@
 // The examples of all codes: `bad` has exactly the marked diagnostics, `good` has none, and the fix works.
+import { isDeepStrictEqual } from "node:util";
 import { describe, expect, test } from "vitest";
+import type { Diagnostic } from "../../../../src/compiler/diagnostics/code.ts";
 import { applyFix } from "../../../../src/compiler/diagnostics/fixes.ts";
 import { describe as inWords } from "../../../../src/compiler/diagnostics/describe.ts";
 import { withoutCarets } from "../../../../src/compiler/diagnostics/examples.ts";
-import { diagnosticsOf } from "../../../helpers/analyze.ts";
-import { badExamples, examples } from "../../../helpers/examples.ts";
+import { commonNotices, diagnosticsOf } from "../../../helpers/analyze.ts";
+import { badExamples, examples, type CodeExample } from "../../../helpers/examples.ts";
 import { drawMarked, markOf } from "../../../helpers/marked.ts";
+import { statedFiles } from "../../../helpers/statements.ts";
 
 /** The codes whose bad example has an automatic fix. */
 const fixable: readonly string[] = [
@@ -86,15 +89,27 @@ test.each(replacements)("the text that the good example of %s replaces occurs on
   expect(withoutCarets(lines).split(replaced)).toHaveLength(2);
 });
 
-const results = badExamples.map((example) => ({ ...example, found: diagnosticsOf(example.texts, example.given) }));
+/** Almost every example also has some of the common notices. */
+function findingsIn(texts: CodeExample["texts"], { code: own, given }: CodeExample): readonly Diagnostic[] {
+  return diagnosticsOf(texts, given).filter(({ code }) => code.code === own.code || !commonNotices.includes(code.code));
+}
+
+const results = badExamples.map((example) => ({ ...example, found: findingsIn(example.texts, example) }));
 
 test("exactly the fixable codes offer a fix for their bad example", () => {
   const offering = results.filter(({ found }) => found.some(({ fix }) => fix !== undefined));
   expect(offering.map(({ code }) => code.code)).toEqual(fixable);
 });
 
+test("no good example lacks a required setting, also if its code requires running hosts", () => {
+  const incomplete = examples.filter(
+    ({ kind, texts }) => kind === "good" && !isDeepStrictEqual(statedFiles(texts), texts),
+  );
+  expect(incomplete.map(({ code }) => code.code)).toEqual([]);
+});
+
 describe.each(results.map((result) => [result.code.code, result] as const))("%s", (name, result) => {
-  const { code, marked, texts, given, found } = result;
+  const { code, marked, texts, found } = result;
 
   test("the bad example has exactly the marked diagnostics", () => {
     expect([...new Set(found.map((diagnostic) => diagnostic.code.code))]).toEqual([name]);
@@ -107,7 +122,7 @@ describe.each(results.map((result) => [result.code.code, result] as const))("%s"
 
   test("the good example has no diagnostics", () => {
     const good = examples.find((other) => other.code === code && other.kind === "good");
-    expect(diagnosticsOf(good?.texts ?? {}, given).map((diagnostic) => inWords(diagnostic).message)).toEqual([]);
+    expect(findingsIn(good?.texts ?? {}, result).map((diagnostic) => inWords(diagnostic).message)).toEqual([]);
   });
 
   test("each message is one line", () => {

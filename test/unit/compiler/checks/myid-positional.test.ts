@@ -1,11 +1,10 @@
 // The error about IDs by position, if the numbers in the names suggest that a server was removed.
-import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { describe } from "../../../../src/compiler/diagnostics/describe.ts";
 import { analysisOf, diagnosticsOf, type Given } from "../../../helpers/analyze.ts";
 import { mesosc } from "../../../helpers/cli.ts";
-import { temporaryFolder } from "../../../helpers/folder.ts";
+import { temporaryFolder, writeCluster } from "../../../helpers/folder.ts";
 
 function clusterOf(names: string, rest = ""): string {
   const nodes = names.split(", ").map((name, index) => `node ${name} at 10.0.0.${index + 1}\n`);
@@ -84,7 +83,7 @@ test.each([["apply", "--dry-run"], ["preflight"], ["export"], ["graph"]])(
       `cluster c { os = debian12 }\nnode z[${range}] at 127.9.9.[${range}]\nensemble main on z*\n`;
     const folder = temporaryFolder({ "cluster.mesos": servers("1..5") });
     expect(await mesosc(["compile"], { folder })).toMatchObject({ exitCode: 0 });
-    writeFileSync(join(folder, "cluster.mesos"), servers("1,3,5"));
+    writeCluster(join(folder, "cluster.mesos"), servers("1,3,5"));
     const { messages } = await mesosc(words, { folder });
     expect(messages).toContain("to keep the IDs, set `ids = { z1: 1, z3: 3, z5: 5 }`");
     expect(messages).not.toContain("myid-positional");

@@ -1,7 +1,6 @@
 // The fixes for an even number of members, and for a single one.
 import { expect, test } from "vitest";
-import { applyFix } from "../../../../src/compiler/diagnostics/fixes.ts";
-import { analysisOf, diagnosticsOf } from "../../../helpers/analyze.ts";
+import { analysisOf, applyToOwnText, diagnosticsOf } from "../../../helpers/analyze.ts";
 import { afterFix, help } from "../../../helpers/findings.ts";
 
 const nodes = (count: number): string => `cluster c { os = debian12 }\nnode m[1..${count}] at 10.0.0.[1..${count}]\n`;
@@ -53,7 +52,7 @@ test.each([
   const { fix, otherFix } = diagnosticsOf(source).find((each) => each.code.code === code) ?? {};
   const ids = new Map(listIds(source));
   for (const each of [fix, otherFix].filter((each) => each !== undefined)) {
-    const [fixed = ""] = applyFix(each).values();
+    const [fixed = ""] = applyToOwnText(each).values();
     expect(each.safe).toBeUndefined();
     expect(diagnosticsOf(fixed).filter(({ code }) => code.severity === "error")).toEqual([]);
     for (const [name, id] of listIds(fixed) ?? []) expect(id).toBe(ids.get(name) ?? id);

@@ -1,9 +1,8 @@
 // The diagnostics of common mistakes name what was probably meant. help.slow.test.ts follows the help that is data.
 import { expect, test } from "vitest";
 import { describe } from "../../../../src/compiler/diagnostics/describe.ts";
-import { applyFix } from "../../../../src/compiler/diagnostics/fixes.ts";
 import { spanText } from "../../../../src/compiler/text/source.ts";
-import { diagnosticsOf, type Files } from "../../../helpers/analyze.ts";
+import { applyToOwnText, specificDiagnosticsOf, type Files } from "../../../helpers/analyze.ts";
 
 const nodes = "node m[1..3] at 10.0.0.[1..3]\n";
 const ensemble = (settings: string, rest = "", os = "debian12"): string =>
@@ -15,8 +14,8 @@ const amended = (base: string, amendment: string): Files => ({
   "staging.mesos": `include "base.mesos"\namend cluster staging\n${amendment}`,
   "base.mesos": base,
 });
-const problemsOf = (files: Files): ReturnType<typeof diagnosticsOf> =>
-  diagnosticsOf(files).filter(({ code }) => code.severity !== "information");
+const problemsOf = (files: Files): ReturnType<typeof specificDiagnosticsOf> =>
+  specificDiagnosticsOf(files).filter(({ code }) => code.severity !== "information");
 
 test.each([
   ["`autopurge.purgeInterval = …`", ensemble("autopurge { snapRetainCount = 5  purgeInterval = 1 }")],
@@ -30,7 +29,7 @@ test.each([
 ])("the only problem has the help %s, and a fix that resolves it", (help, text) => {
   const problems = problemsOf(text);
   expect(problems.map((each) => describe(each).help)).toEqual([expect.stringContaining(help)]);
-  const fixed = problems.flatMap(({ fix }) => (fix === undefined ? [] : [...applyFix(fix).values()]));
+  const fixed = problems.flatMap(({ fix }) => (fix === undefined ? [] : [...applyToOwnText(fix).values()]));
   expect(fixed.map(problemsOf)).toEqual([[]]);
 });
 
@@ -92,5 +91,5 @@ test("a JVM option is reported at its item, and can be allowed at the start of i
   const jvm = (comment: string): string =>
     ensemble(`jvm {\n${comment}\noptions = [\n"-XX:+UseG1GC",\n"-XX:+PrintGCDateStamps",\n]\n}`);
   expect(problemsOf(jvm("")).map(({ span }) => spanText(span))).toEqual(["-XX:+PrintGCDateStamps"]);
-  expect(diagnosticsOf(jvm("# mesosc: allow jvm-refused the hosts have Java 8"))).toEqual([]);
+  expect(specificDiagnosticsOf(jvm("# mesosc: allow jvm-refused the hosts have Java 8"))).toEqual([]);
 });

@@ -11,7 +11,7 @@ import { diagnosticsOf } from "../../../helpers/analyze.ts";
 import { quoted, word } from "../../../helpers/datum.ts";
 
 function cluster(settings: string, lets = ""): string {
-  return `cluster c { os = debian12 }\n${lets}\nnode z[1..3] at 10.0.0.[1..3]\nensemble main on z* {\n${settings}\n}\n`;
+  return `cluster c { os = ubuntu26.04  firewall = none }\n${lets}\nnode z[1..3] at 10.0.0.[1..3]\nensemble main on z* {\n${settings}\n}\n`;
 }
 
 function fixesOf(source: string): readonly Fix[] {

@@ -1,11 +1,11 @@
 // A compile that is killed at any of its steps is left alone by the commands that read, and repaired by the next compile.
 // `MESOSC` names the build of an earlier release to kill instead.
 import { spawnSync } from "node:child_process";
-import { existsSync, writeFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { mesosc } from "../../../helpers/cli.ts";
-import { temporaryFolder } from "../../../helpers/folder.ts";
+import { temporaryFolder, writeCluster } from "../../../helpers/folder.ts";
 import { isFull } from "../../../helpers/fuzz.ts";
 import { contents } from "./folder.ts";
 
@@ -37,7 +37,7 @@ test("a compile that is killed before each of its changes recovers", { timeout: 
     temporaryFolder({ "c.mesos": cluster("b", 5060) }),
   ];
   expect(compile(start).stderr.toString()).not.toContain("error");
-  writeFileSync(join(start, "c.mesos"), cluster("b", 5060));
+  writeCluster(join(start, "c.mesos"), cluster("b", 5060));
   await mesosc(["compile"], { folder: expected });
   let journals = 0;
   // Without FUZZ, every step is tried only while the journal exists.

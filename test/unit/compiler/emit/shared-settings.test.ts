@@ -1,9 +1,9 @@
 // The Ansible output stores the list of a cluster's agents once, although each agent's firewall has it.
-import { appendFileSync, lstatSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { appendFileSync, lstatSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { mesosc } from "../../../helpers/cli.ts";
-import { temporaryFolder } from "../../../helpers/folder.ts";
+import { temporaryFolder, writeCluster } from "../../../helpers/folder.ts";
 
 /** The networks of the client make the rules as long as those of many agents. */
 function source(port = 5051): string {
@@ -47,7 +47,7 @@ test("further agents add no copy of the rules, and every command reads them", as
 test("a change of one node leaves the nodes that shared its table unchanged", async () => {
   const { folder, out, call } = await compiled();
   const before = readFileSync(join(out, "a2", table), "utf8");
-  writeFileSync(join(folder, "cluster.mesos"), source(5151));
+  writeCluster(join(folder, "cluster.mesos"), source(5151));
   await call("compile", "--node", "a1", "--force", "--undeployed");
   expect(readFileSync(join(out, "a1", table), "utf8")).toContain("5151");
   expect(readFileSync(join(out, "a2", table), "utf8")).toBe(before);

@@ -1,12 +1,11 @@
 // Mistakes that get one diagnostic with their cause, instead of a symptom.
 import { expect, test } from "vitest";
 import { describe } from "../../../../src/compiler/diagnostics/describe.ts";
-import { applyFix } from "../../../../src/compiler/diagnostics/fixes.ts";
-import { diagnosticsOf } from "../../../helpers/analyze.ts";
+import { applyToOwnText, diagnosticsOf } from "../../../helpers/analyze.ts";
 
 /** The only error or warning, and the file after its fix. */
 function problemIn(rest: string, addresses = "10.0.0.[1..3]") {
-  const text = `cluster c { os = debian12  versions { mesos = 1.11.0-0.9.0 } }
+  const text = `cluster c { os = ubuntu26.04  firewall = none  versions { mesos = 1.11.0-0.9.0 } }
 node a[1..3] at ${addresses}
 ensemble main on a*
 masters on a*
@@ -15,7 +14,7 @@ ${rest}`;
     ({ code }) => code.severity !== "information",
   );
   expect(others.map((each) => describe(each).message)).toEqual([]);
-  const [fixed] = problem?.fix === undefined ? [] : applyFix(problem.fix).values();
+  const [fixed] = problem?.fix === undefined ? [] : applyToOwnText(problem.fix).values();
   return { ...(problem && describe(problem)), fixed };
 }
 

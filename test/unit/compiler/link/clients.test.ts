@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { describe as inWords } from "../../../../src/compiler/diagnostics/describe.ts";
 import type { Client } from "../../../../src/compiler/model/clients/client.ts";
 import { format } from "../../../../src/surfaces/library/api.ts";
-import { analysisOf, diagnosticsOf } from "../../../helpers/analyze.ts";
+import { specificAnalysisOf, specificDiagnosticsOf } from "../../../helpers/analyze.ts";
 import { testFixes } from "../../../helpers/findings.ts";
 
 const base = `cluster c { os = debian12 }
@@ -16,13 +16,13 @@ framework marathon on m[1..2]
 `;
 
 function clientIn(text: string): Client | undefined {
-  const { cluster, errors } = analysisOf(base + text);
+  const { cluster, errors } = specificAnalysisOf(base + text);
   expect(errors.map((error) => inWords(error).message)).toEqual([]);
   return cluster?.clients[0];
 }
 
 function problemsIn(text: string): readonly string[] {
-  return diagnosticsOf(base + text, { environment: { X: "hunter2" } })
+  return specificDiagnosticsOf(base + text, { environment: { X: "hunter2" } })
     .filter(({ span }) => span.start >= base.length)
     .map(
       (each) =>
@@ -130,7 +130,7 @@ test.each([" ", "\n"])("`client` is still a valid name, key and value, with %j b
   const text = `cluster client { os = debian12 } let client = client node client at 10.0.0.1 { client = client }
     ensemble client on client { environment { CLIENT = $client Client = client } on client { tickTime = 2000 } }
     masters on client { zk = client } agents client on client framework marathon as client on client`;
-  expect(analysisOf(text.replace(/\s+/g, space)).checked?.clients).toEqual([]);
+  expect(specificAnalysisOf(text.replace(/\s+/g, space)).checked?.clients).toEqual([]);
 });
 
 test("a node that only runs a client isn't unused", () => {

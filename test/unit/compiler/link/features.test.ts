@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { describe } from "../../../../src/compiler/diagnostics/describe.ts";
 import type { DaemonTarget, Targets } from "../../../../src/compiler/targets/target.ts";
 import { linkedBuiltinTargets } from "../../../../src/compiler/workspace/workspace.ts";
-import { analysisOf, type Given } from "../../../helpers/analyze.ts";
+import { specificAnalysisOf, type Given } from "../../../helpers/analyze.ts";
 
 const option = "metricsProvider.className";
 const provider = "org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider";
@@ -13,7 +13,7 @@ function analyzed(settings: string, key = option, given: Given = {}) {
   const text = `cluster c { os = debian12  packaging = tarball  user = zookeeper }
 node z[1..3] at 10.0.0.[1..3]
 ensemble main on z* { ${settings} }`;
-  const { cluster, diagnostics } = analysisOf(text, given);
+  const { cluster, diagnostics } = specificAnalysisOf(text, given);
   const found = cluster?.ensembles[0]?.members.map((member) => member.settings.get(key)) ?? [];
   // Some settings replace the cluster's packaging.
   const codes = diagnostics.map(({ code }) => code.code).filter((code) => code !== "setting-overridden");
@@ -78,6 +78,6 @@ test.each([
   ],
   ["cluster c\nensemble main on z1 { firewall = nftables }", "in the cluster block"],
 ])("the help for %j names the right block", (text, help) => {
-  const { diagnostics } = analysisOf(`${text}\nnode z1 at 10.0.0.1`);
+  const { diagnostics } = specificAnalysisOf(`${text}\nnode z1 at 10.0.0.1`);
   expect(diagnostics.map((each) => describe(each).help).join()).toContain(help);
 });

@@ -2,15 +2,14 @@
 import { describe, expect, test } from "vitest";
 import type { Diagnostic } from "../../../../src/compiler/diagnostics/code.ts";
 import { describe as inWords, fullText } from "../../../../src/compiler/diagnostics/describe.ts";
-import { applyFix } from "../../../../src/compiler/diagnostics/fixes.ts";
 import { format } from "../../../../src/formatter/format.ts";
 import { spanText } from "../../../../src/compiler/text/source.ts";
-import { analysisOf, type Files } from "../../../helpers/analyze.ts";
+import { applyToOwnText, specificAnalysisOf, type Files } from "../../../helpers/analyze.ts";
 
 /** Adds the declarations that a snippet lacks. */
 function complete(text: string): string {
   const defaults = {
-    cluster: "cluster c { os = debian12 }",
+    cluster: "cluster c { os = ubuntu26.04  firewall = none }",
     node: "node m[1..3] at 10.0.0.[1..3]",
     ensemble: "ensemble main on m*",
   };
@@ -25,7 +24,7 @@ const agents = (block: string): string => `agents on m* { ${block} }`;
 const backup = (block: string): string => ensemble(`backup { ${block} }`);
 
 function problemsIn(files: Files): readonly Diagnostic[] {
-  const { diagnostics } = analysisOf(typeof files === "string" ? complete(files) : files);
+  const { diagnostics } = specificAnalysisOf(typeof files === "string" ? complete(files) : files);
   return diagnostics.filter(({ code }) => code.severity !== "information");
 }
 
@@ -81,9 +80,9 @@ const suggestions: typeof safe = [
     ensemble('jvm { options = ["-Da=b"]  heap = 2GB }'),
   ],
   [
-    "cluster c {\n  os = debian12\n  ensemble main on m*\n}",
+    "cluster c {\n  os = ubuntu26.04  firewall = none\n  ensemble main on m*\n}",
     "ensemble",
-    "cluster c { os = debian12 }\n ensemble main on m*",
+    "cluster c { os = ubuntu26.04  firewall = none }\n ensemble main on m*",
   ],
   ["cluster c { tls = false }\nensemble main on m*", "tls", "cluster c {}\nensemble main on m* { tls = false }"],
   ["cluster c { heap = 1GB }\nensemble main on m*", "heap", "cluster c {}\nensemble main on m* { jvm { heap = 1GB } }"],
@@ -163,7 +162,7 @@ describe.each([
   test.each(cases)("%s", (written, place, meant) => {
     const found = problemsIn(written);
     expect(found.map(({ span, fix }) => [spanText(span), fix?.safe === true])).toEqual([[place, isSafe]]);
-    const [fixed = ""] = found.flatMap(({ fix }) => (fix === undefined ? [] : [...applyFix(fix).values()]));
+    const [fixed = ""] = found.flatMap(({ fix }) => (fix === undefined ? [] : [...applyToOwnText(fix).values()]));
     expect(formatted(fixed)).toEqual(formatted(complete(meant)));
     expect(problemsIn({ "cluster.mesos": fixed }).map(inWords)).toEqual([]);
   });
@@ -253,7 +252,7 @@ describe("an ambiguous file compiles with one warning", () => {
     [agents('attributes = "a:1;b:2"  on m1 { attributes { a = 3 } }'), "section-replaced"],
   ])("%s", (text, code) => {
     expect(problemsIn(text).map((each) => each.code.code)).toEqual([code]);
-    expect(analysisOf(complete(text)).checked).toBeDefined();
+    expect(specificAnalysisOf(complete(text)).checked).toBeDefined();
   });
 
   test("an amendment that replaces a section", () => {

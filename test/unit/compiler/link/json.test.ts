@@ -7,7 +7,7 @@ import { describe as inWords } from "../../../../src/compiler/diagnostics/descri
 import { applyFix } from "../../../../src/compiler/diagnostics/fixes.ts";
 import { spanText } from "../../../../src/compiler/text/source.ts";
 import { check } from "../../../../src/surfaces/library/browser.ts";
-import { analysisOf, type Given } from "../../../helpers/analyze.ts";
+import { specificAnalysisOf, type Given } from "../../../helpers/analyze.ts";
 
 const list = ["10.0.0.7", "10.0.0.5", "10.0.0.9"];
 const map = { zk3: "10.0.0.9", zk1: "10.0.0.7", zk2: "10.0.0.5" };
@@ -17,7 +17,7 @@ const cluster = (at: string, nodes = "zk[1..3]"): string =>
 const whole = cluster('json("h.json")');
 
 function analyzed(text: string, json: unknown, given: Given = {}): Analysis {
-  return analysisOf(text, {
+  return specificAnalysisOf(text, {
     ...given,
     otherFiles: { "h.json": typeof json === "string" ? json : JSON.stringify(json) },
   });

@@ -2,15 +2,15 @@
 import { describe, expect, test } from "vitest";
 import type { Diagnostic } from "../../../../src/compiler/diagnostics/code.ts";
 import { describe as inWords, fullText } from "../../../../src/compiler/diagnostics/describe.ts";
-import { applyFix } from "../../../../src/compiler/diagnostics/fixes.ts";
 import { findOption } from "../../../../src/compiler/link/roles/option-lookup.ts";
 import * as language from "../../../../src/compiler/link/values/language-settings.ts";
 import { format } from "../../../../src/formatter/format.ts";
 import { spanText } from "../../../../src/compiler/text/source.ts";
 import { linkedBuiltinTargets } from "../../../../src/compiler/workspace/workspace.ts";
-import { diagnosticsOf } from "../../../helpers/analyze.ts";
+import { applyToOwnText, diagnosticsOf } from "../../../helpers/analyze.ts";
 import { fewOf } from "../../../helpers/fuzz.ts";
 import { linkText } from "./linking.ts";
+import { stated } from "../../../helpers/statements.ts";
 
 const heads = {
   cluster: "cluster c",
@@ -117,8 +117,8 @@ test.each<[Blocks, string, Blocks]>([
 ])("%j is reported as %s, and the fix moves it", (written, severity, meant) => {
   const found = findings(clusterWith(written));
   expect(found.map(({ code }) => code.severity)).toEqual([severity]);
-  const [fixed = ""] = found.flatMap(({ fix }) => (fix === undefined ? [] : [...applyFix(fix).values()]));
-  expect(formatted(fixed)).toEqual(formatted(clusterWith(meant)));
+  const [fixed = ""] = found.flatMap(({ fix }) => (fix === undefined ? [] : [...applyToOwnText(fix).values()]));
+  expect(formatted(stated(fixed))).toEqual(formatted(stated(clusterWith(meant))));
   expect(found[0]?.fix?.safe).not.toBe(true);
   expect(findings(fixed).map(inWords)).toEqual([]);
 });

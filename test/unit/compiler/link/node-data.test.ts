@@ -2,11 +2,10 @@
 import { describe, expect, test } from "vitest";
 import type { Analysis } from "../../../../src/compiler/analysis.ts";
 import { describe as inWords } from "../../../../src/compiler/diagnostics/describe.ts";
-import { applyFix } from "../../../../src/compiler/diagnostics/fixes.ts";
 import { printText } from "../../../../src/compiler/diagnostics/formats/text.ts";
 import type { Node } from "../../../../src/compiler/model/cluster.ts";
 import { spanText } from "../../../../src/compiler/text/source.ts";
-import { analysisOf, type Files } from "../../../helpers/analyze.ts";
+import { applyToOwnText, specificAnalysisOf, type Files } from "../../../helpers/analyze.ts";
 
 const hosts = {
   m3: { ip: "10.0.0.3", role: "master" },
@@ -25,7 +24,9 @@ const prod = `${head}node * from json("h.json")\n${roles}`;
 
 function analyzed(files: Files, data: unknown = hosts): Analysis {
   const text = JSON.stringify(data, undefined, 2);
-  return analysisOf(files, { otherFiles: { "h.json": text, "staging.json": text.replaceAll("10.0.", "10.1.") } });
+  return specificAnalysisOf(files, {
+    otherFiles: { "h.json": text, "staging.json": text.replaceAll("10.0.", "10.1.") },
+  });
 }
 
 function staging(changes: string, data: unknown = hosts, base = prod): Analysis {
@@ -160,7 +161,7 @@ describe("a mistake is reported once", () => {
     ['json("h.json")', '"h.json"'],
   ])("in the cluster file, with a fix that restores `%s` from `%s`", (right, wrong) => {
     const { diagnostics } = analyzed(prod.replace(right, wrong));
-    expect(diagnostics.map(({ fix }) => fix && [...applyFix(fix).values()].join(""))).toEqual([prod]);
+    expect(diagnostics.map(({ fix }) => fix && [...applyToOwnText(fix).values()].join(""))).toEqual([prod]);
   });
 
   test("for addresses that would be assigned by position", () => {
@@ -255,7 +256,7 @@ client kafka at role = kafka`;
   ])("must be listed for %j", (names, expected) => {
     const { diagnostics } = analyzed(text, servers(...names));
     expect(diagnostics.map(({ code }) => code.code)).toEqual(["myid-missing"]);
-    const [fixed = ""] = diagnostics.flatMap(({ fix }) => (fix === undefined ? [] : [...applyFix(fix).values()]));
+    const [fixed = ""] = diagnostics.flatMap(({ fix }) => (fix === undefined ? [] : [...applyToOwnText(fix).values()]));
     expect(idsOf(analyzed(fixed, servers(...names)))).toBe(expected);
   });
 });
@@ -324,7 +325,7 @@ describe("an amendment", () => {
       "s.mesos": `include "p.mesos"\namend cluster staging\n${repoint}`,
       "p.mesos": `${prod}drop node a1`,
     };
-    expect(found(analysisOf(files, { otherFiles }))).toEqual([]);
+    expect(found(specificAnalysisOf(files, { otherFiles }))).toEqual([]);
   });
 
   test("is required, so that the hosts aren't shared", () => {
@@ -484,6 +485,6 @@ test("an environment with its own data inherits the rules for all hosts, but not
 });
 
 test("a file that is cut off gets the advice to generate it again", () => {
-  const { diagnostics } = analysisOf(prod, { otherFiles: { "h.json": JSON.stringify(hosts).slice(0, 60) } });
+  const { diagnostics } = specificAnalysisOf(prod, { otherFiles: { "h.json": JSON.stringify(hosts).slice(0, 60) } });
   expect(diagnostics.map((each) => inWords(each).help)).toEqual(["the file is incomplete; generate it again"]);
 });

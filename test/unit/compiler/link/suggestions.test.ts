@@ -1,7 +1,7 @@
 // Suggestions for common mistakes in a first cluster file.
 import { describe, expect, test } from "vitest";
 import { nearestVersions } from "../../../../src/compiler/link/roles/nearest-versions.ts";
-import { diagnosticsOf } from "../../../helpers/analyze.ts";
+import { specificDiagnosticsOf } from "../../../helpers/analyze.ts";
 import { afterFix, help, messages, testFixes, testMessages } from "../../../helpers/findings.ts";
 
 const cluster = (rest: string): string => `cluster c
@@ -11,7 +11,7 @@ ensemble main on m*
 masters on m*
 ${rest}`;
 const agents = (block: string): string => cluster(`agents on a* { ${block} }`);
-const codes = (text: string): readonly string[] => diagnosticsOf(text).map(({ code }) => code.code);
+const codes = (text: string): readonly string[] => specificDiagnosticsOf(text).map(({ code }) => code.code);
 
 describe("a word that looks like a reference", () => {
   const ensemble = "cluster c\nnode z[1..3] at 10.0.0.[1..3]\nensemble main on";
@@ -59,7 +59,7 @@ describe("an unknown variable", () => {
 test("a node that lacks a key that a role uses is shown", () => {
   const text = `node a3 at 10.0.1.3\n${agents('attributes { rack = "${node.rack}" }')}`;
   expect(help("unknown-name", text)).toBe("add `{ rack = … }` to the declaration of a3");
-  expect(diagnosticsOf(text).flatMap(({ related }) => related.map(({ span }) => span.start))).toEqual([
+  expect(specificDiagnosticsOf(text).flatMap(({ related }) => related.map(({ span }) => span.start))).toEqual([
     text.indexOf("a3"),
   ]);
 });
@@ -81,7 +81,7 @@ describe("amounts of resources", () => {
     "in Mesos' own syntax": [agents('resources = "mem:128"'), 0],
   });
   test("a fix doesn't replace a whole entry in Mesos' own syntax", () => {
-    const found = diagnosticsOf(agents('resources = "cpus:8;mem:30G"'));
+    const found = specificDiagnosticsOf(agents('resources = "cpus:8;mem:30G"'));
     expect(found.map(({ code, fix }) => [code.code, fix])).toEqual([["resources-malformed", undefined]]);
   });
 });
@@ -163,7 +163,7 @@ describe("pasted server lines", () => {
     [[line(11, "z1", "2888:3888;2182")], "`clientPort`"],
     [[ids, line(12, "z2")], "`z2: 12`"],
   ])("have no fix that loses a part of %j", (items, advice) => {
-    expect(diagnosticsOf(ensemble(...items)).map(({ fix }) => fix)).toEqual([undefined]);
+    expect(specificDiagnosticsOf(ensemble(...items)).map(({ fix }) => fix)).toEqual([undefined]);
     expect(help("option-managed", ensemble(...items))).toContain(advice);
   });
 });

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { describe } from "../../../../src/compiler/diagnostics/describe.ts";
 import { membersOf, type Cluster } from "../../../../src/compiler/model/cluster.ts";
 import { addressOptionsOf, findUnboundListener } from "../../../../src/compiler/model/network/bindings.ts";
-import { analysisOf, diagnosticsOf, settingsWith } from "../../../helpers/analyze.ts";
+import { analysisOf, diagnosticsOf } from "../../../helpers/analyze.ts";
 
 const head = "cluster c { os = debian12  versions { mesos = 1.11.0  marathon = 1.9.109 } }";
 const ensemble = (settings = ""): string => `ensemble main on dev { ${settings} }`;
@@ -82,8 +82,7 @@ test.each([
 });
 
 function messagesAbout(address: string, roles: string): readonly string[] {
-  const settings = settingsWith("firewall-missing", "tasks-unrestricted");
-  return diagnosticsOf(`${head}\nnode dev at ${address}\n${roles}`, { settings })
+  return diagnosticsOf(`${head}\nnode dev at ${address}\n${roles}`, { unstated: ["firewall-missing"] })
     .filter(({ code }) => /^(?:firewall|tasks|address|ip)-/.test(code.code))
     .map((diagnostic) => describe(diagnostic).message);
 }

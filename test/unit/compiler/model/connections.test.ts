@@ -4,13 +4,13 @@ import type { Cluster } from "../../../../src/compiler/model/cluster.ts";
 import { sourcesOf } from "../../../../src/compiler/model/network/connection-sources.ts";
 import { connectionsOf, ownPortsOn } from "../../../../src/compiler/model/network/connections.ts";
 import { formatPorts } from "../../../../src/compiler/model/network/destinations.ts";
-import { analysisOf, diagnosticsOf } from "../../../helpers/analyze.ts";
+import { specificAnalysisOf } from "../../../helpers/analyze.ts";
 
 const head = "cluster c { firewall = nftables }\nnode m[1..3] at 10.0.0.[1..3]\nnode a[1..2] at 10.0.1.[1..2]\n";
 const mesos = `${head}ensemble main on m*\nmasters on m*\n`;
 
 function clusterOf(text: string): Cluster {
-  const { cluster } = analysisOf(text, { withoutSecrets: true });
+  const { cluster } = specificAnalysisOf(text, { withoutSecrets: true });
   if (cluster === undefined) throw new Error("no cluster");
   return cluster;
 }
@@ -194,6 +194,7 @@ test.each([
   ["firewall = nftables", "source_addresses = [gateway]", client, true, ["wrong-type"]],
 ])("cluster { %s }, node { %s }, %s", (cluster, node, rest, hasFirewall, codes) => {
   const text = `cluster c { ${cluster} }\nnode z[1..3] at 10.0.0.[1..3] { ${node} }\nensemble main on z*\n${rest}`;
-  expect(diagnosticsOf(text).map(({ code }) => code.code)).toEqual(codes);
-  expect(clusterOf(text).nodes[0]?.firewall !== undefined).toBe(hasFirewall);
+  const { diagnostics, cluster: linked } = specificAnalysisOf(text, { unstated: ["firewall-missing"] });
+  expect(diagnostics.map(({ code }) => code.code).filter((code) => code !== "firewall-missing")).toEqual(codes);
+  expect(linked?.nodes[0]?.firewall !== undefined).toBe(hasFirewall);
 });

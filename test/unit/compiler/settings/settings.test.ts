@@ -1,4 +1,4 @@
-import { mkdirSync, writeFileSync } from "node:fs";
+import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { knownCodes } from "../../../../src/compiler/codes.generated.ts";
@@ -8,7 +8,7 @@ import { settingsInvalid } from "../../../../src/compiler/settings/codes.ts";
 import { readSettings } from "../../../../src/compiler/settings/read-settings.ts";
 import { mesosc } from "../../../helpers/cli.ts";
 import { currentCluster, clusterWithWarning } from "../../surfaces/cli/cluster-files.ts";
-import { temporaryFolder } from "../../../helpers/folder.ts";
+import { temporaryFolder, writeCluster } from "../../../helpers/folder.ts";
 import { drawMarked, markOf, readMarked } from "../../../helpers/marked.ts";
 
 function read(text: string) {
@@ -125,9 +125,9 @@ test("check and fmt skip excluded files, and say so if the file was named", asyn
 test("a manifest next to cluster files is not a settings file", async () => {
   const folder = temporaryFolder({ "mesosc.json": quiet });
   mkdirSync(join(folder, "here"));
-  writeFileSync(join(folder, "here/c.mesos"), clusterWithWarning);
+  writeCluster(join(folder, "here/c.mesos"), clusterWithWarning);
   expect((await mesosc(["compile", "c.mesos", "-o", "out"], { folder: join(folder, "here") })).exitCode).toBe(0);
-  writeFileSync(join(folder, "here/out/c.mesos"), clusterWithWarning);
+  writeCluster(join(folder, "here/out/c.mesos"), clusterWithWarning);
   // The search skips the manifest, and finds the settings in the parent directory.
   expect(await mesosc(["check", "here/out/c.mesos"], { folder })).toMatchObject({
     exitCode: 0,

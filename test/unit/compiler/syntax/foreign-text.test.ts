@@ -4,17 +4,20 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { describe } from "../../../../src/compiler/diagnostics/describe.ts";
 import { mesosc } from "../../../helpers/cli.ts";
-import { diagnosticsOf, type Given } from "../../../helpers/analyze.ts";
+import { specificDiagnosticsOf, type Given } from "../../../helpers/analyze.ts";
 import { contentsOf, temporaryFolder } from "../../../helpers/folder.ts";
 
-const head = "cluster c { os = centos7 }\nnode m[1..3] at 10.0.0.[1..3]\n";
+const head =
+  "cluster c { os = centos7  firewall = none  versions { zookeeper = 3.9.7 } }\nnode m[1..3] at 10.0.0.[1..3]\n";
 const ensemble = (settings: string): string => `${head}ensemble main on m* {\n${settings}\n}\n`;
 
 const findings = (text: string, given?: Given): readonly string[] =>
-  diagnosticsOf(text, given).map((each) => `${each.code.severity} ${each.code.code}: ${describe(each).message}`);
+  specificDiagnosticsOf(text, given).map(
+    (each) => `${each.code.severity} ${each.code.code}: ${describe(each).message}`,
+  );
 
 function fixed(text: string): string {
-  const edits = diagnosticsOf(text).flatMap(({ fix }) => fix?.edits ?? []);
+  const edits = specificDiagnosticsOf(text).flatMap(({ fix }) => fix?.edits ?? []);
   return edits.reduceRight((rest, { span, text: own }) => rest.slice(0, span.start) + own + rest.slice(span.end), text);
 }
 

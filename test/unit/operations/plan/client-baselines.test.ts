@@ -1,9 +1,9 @@
 // The clients' changes from each baseline of `mesosc plan`.
-import { cpSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { mesosc } from "../../../helpers/cli.ts";
-import { temporaryFolder } from "../../../helpers/folder.ts";
+import { temporaryFolder, writeCluster } from "../../../helpers/folder.ts";
 import { lacks } from "../../../helpers/needs.ts";
 import { cluster, changes, runIn } from "./client-changes.ts";
 
@@ -18,7 +18,7 @@ test.skipIf(lacks("git"))("every baseline shows whose password changes", async (
   for (const node of ["z1", "z2", "z3"])
     cpSync(join(folder, "out", node), join(folder, "nodes", node), { recursive: true, verbatimSymlinks: true });
 
-  writeFileSync(
+  writeCluster(
     join(folder, "c.mesos"),
     cluster(users("new-secret"), "zk = main/search  # mesosc: allow state-moved copied\n"),
   );

@@ -1,11 +1,10 @@
 // The firewall in `plan`, `why` and `import`.
-import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { mergeAddresses } from "../../../../src/compiler/catalog/address-ranges.ts";
 import type { PlanJson } from "../../../../src/operations/plan/output/plan-json.ts";
 import { mesosc } from "../../../helpers/cli.ts";
-import { temporaryFolder } from "../../../helpers/folder.ts";
+import { temporaryFolder, writeCluster } from "../../../helpers/folder.ts";
 
 function cluster({ nodes = "123", firewall = "nftables", client = "10.9.0.0/24", settings = "" }): string {
   return `cluster c { os = debian12  firewall = ${firewall} }
@@ -35,7 +34,7 @@ test.each([
   [{}, { firewall: "none" }, "open 123"],
 ])("the steps from %j to %j", async (before, after, expected) => {
   const folder = await compiled(cluster(before));
-  writeFileSync(join(folder, "c.mesos"), cluster(after));
+  writeCluster(join(folder, "c.mesos"), cluster(after));
   const { steps } = JSON.parse((await mesosc(["plan", "--format", "json"], { folder })).results) as PlanJson;
   const texts = steps.map(({ service, action, nodes }) =>
     service === "c-firewall" ? `${action} ${nodes.join("").replaceAll("z", "")}` : "services",
@@ -53,7 +52,7 @@ test.each([
   [{}, { firewall: "none" }, ["opens the ports to all addresses"]],
 ])("the effect on clients from %j to %j", async (before, after, expected) => {
   const folder = await compiled(cluster(before));
-  writeFileSync(join(folder, "c.mesos"), cluster(after));
+  writeCluster(join(folder, "c.mesos"), cluster(after));
   const { exitCode, results } = await mesosc(["plan"], { folder });
   expect(exitCode).toBe(0);
   const lines = results.match(/c-firewall: (?:first|remove) .*/g) ?? [];

@@ -1,9 +1,8 @@
 // The work of planning a change grows linearly with the lists that change.
-import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { mesosc } from "../../../helpers/cli.ts";
-import { temporaryFolder } from "../../../helpers/folder.ts";
+import { temporaryFolder, writeCluster } from "../../../helpers/folder.ts";
 import { runAsync } from "../../../helpers/installed.ts";
 
 const program = join(import.meta.dirname, "../../../../dist/mesosc.js");
@@ -30,9 +29,9 @@ ${many((index) => `client c${variant}x${index} at ${address(40, index)} { zk = m
 async function scannedElements(size: number): Promise<number> {
   const folder = temporaryFolder();
   const file = join(folder, "c.mesos");
-  writeFileSync(file, clusterOf(size, 1));
+  writeCluster(file, clusterOf(size, 1));
   expect((await mesosc(["compile", file], { folder })).exitCode).toBe(0);
-  writeFileSync(file, clusterOf(size, 2));
+  writeCluster(file, clusterOf(size, 2));
   const { stdout, stderr } = await runAsync(process.execPath, ["--import", counter, program, "plan", file]);
   expect(stdout).toContain(`${size} nodes to add`);
   return Number(/^scanned (\d+)$/m.exec(stderr)?.[1]);

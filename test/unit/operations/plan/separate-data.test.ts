@@ -8,7 +8,7 @@ import { driftedFiles, type NodeRecord } from "../../../../src/compiler/record/r
 import { planChange, type Plan } from "../../../../src/operations/plan/plan.ts";
 import { mesosc } from "../../../helpers/cli.ts";
 import { analysisOf } from "../../../helpers/analyze.ts";
-import { temporaryFolder } from "../../../helpers/folder.ts";
+import { temporaryFolder, writeCluster } from "../../../helpers/folder.ts";
 
 const serverList = (ports: string): string => [1, 2, 3].map((id) => `server.${id}=10.0.0.${id}:${ports}\n`).join("");
 const usual = serverList("2888:3888");
@@ -40,7 +40,7 @@ test.each([
   const blocked = "(z1, z2) and z3 are deployed as separate ensembles";
   expect((await mesosc(["plan", "c.mesos"], { folder })).messages).toContain(blocked);
   // Correcting the cluster file doesn't change the server's data.
-  writeFileSync(join(folder, "c.mesos"), three());
+  writeCluster(join(folder, "c.mesos"), three());
   expect((await mesosc(["plan", "c.mesos"], { folder })).messages).toContain(blocked);
   expect((await mesosc(["plan", "c.mesos", "--from", "nodes"], { folder })).messages).toContain(blocked);
 });
@@ -105,7 +105,7 @@ test("an imported server keeps its data after a first rollout that reached only 
   const deployed = ["z1", "z2"].map((node) => readFileSync(join(folder, `built/${node}/.services/records`), "utf8"));
   const state = join(folder, "out.deployed");
   writeFileSync(state, `${deployed.join("")}${readFileSync(state, "utf8").split("\n")[2]}\n`);
-  writeFileSync(join(folder, "c.mesos"), three("maxClientCnxns = 99"));
+  writeCluster(join(folder, "c.mesos"), three("maxClientCnxns = 99"));
   const { results } = await mesosc(["plan", "c.mesos", "--format", "json"], { folder });
   expect(JSON.parse(results)).toMatchObject({
     steps: [{ action: "restart", nodes: ["z1", "z2", "z3"] }],

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect } from "vitest";
 import { certificatesIn } from "../../../../src/support/pem-text.ts";
 import { mesosc } from "../../../helpers/cli.ts";
-import { temporaryFolder } from "../../../helpers/folder.ts";
+import { temporaryFolder, writeCluster } from "../../../helpers/folder.ts";
 
 export const hosts = "cluster c { os = debian12 }\nnode z[1..3] at 10.0.0.[1..3]\n";
 export const ensemble = (settings = "tls = true"): string =>
@@ -25,7 +25,7 @@ export class Project {
   }
 
   edit(source: string): void {
-    writeFileSync(this.path("cluster.mesos"), source);
+    writeCluster(this.path("cluster.mesos"), source);
   }
 
   async run(command: string): Promise<string> {

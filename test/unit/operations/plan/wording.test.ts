@@ -76,7 +76,8 @@ test("a version that ships with another product is installed with that product",
   const known = text(ensemble("", "3.8.3"), ensemble("", "3.8.4"));
   expect(known).toContain("install a version of kafka that includes 3.8.4 (such as 3.7.1) during a rolling restart");
   expect(known).not.toContain("no known version");
-  expect(text(ensemble("", "3.8.3"), ensemble("", "3.9.3"))).toContain("no known version of kafka includes 3.9.3");
+  const unbundled = ensemble("", "3.9.3").replace("cluster", "# mesosc: allow release-unpackaged new jar files\n$&");
+  expect(text(ensemble("", "3.8.3"), unbundled)).toContain("no known version of kafka includes 3.9.3");
 });
 
 test("a data move is a warning, and isn't reported as blocked", () => {

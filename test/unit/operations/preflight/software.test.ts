@@ -84,7 +84,7 @@ test.each([
   ["`tarball` has no effect", source('software { tarball = "vendor" }')],
   ["`software` has no effect", source("software { packages = [extra] }", "", "os = debian12")],
 ])("reports %s", (expected, text) => {
-  const own = analysisOf(text).diagnostics.filter(({ code }) => code.code === "install-incomplete");
+  const own = analysisOf(text, { unstated: true }).diagnostics.filter(({ code }) => code.code === "install-incomplete");
   expect(own.map((each) => `${each.code.severity}: ${messageOf(each)}`)).toEqual([expect.stringContaining(expected)]);
 });
 

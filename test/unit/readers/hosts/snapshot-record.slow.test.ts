@@ -18,7 +18,7 @@ import { analyzeOnDisk } from "../../../../src/compiler/workspace/workspace.ts";
 import { comparingWith } from "../../../../src/operations/plan/verdict.ts";
 import { recoverRecord } from "../../../../src/readers/hosts/stores/snapshot-record.ts";
 import { compare } from "../../../../src/readers/records/compare.ts";
-import { analysisOf, offByDefault } from "../../../helpers/analyze.ts";
+import { analysisOf } from "../../../helpers/analyze.ts";
 import { mesosc } from "../../../helpers/cli.ts";
 import { corpus } from "../../../helpers/corpus.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
@@ -140,7 +140,7 @@ agents on a* { ${own}  environment { OWN = "\${node.address}" } }`;
 
   test.each(["json", "plain"])("with a custom target whose options are in a %s file", async (reader) => {
     const source = `cluster c { os = debian12 }\n${servers}ensemble main on z*\nmasters on z*
-framework singularity on z[1..2] { port = 7100  environment { A = b }  on z2 { init = sysv } }`;
+framework singularity on z[1..2] { version = 1.5.0  port = 7100  environment { A = b }  on z2 { init = sysv } }`;
     const folder = temporaryFolder({ "c.mesos": source });
     cpSync(`${root}/fixtures/targets/singularity`, `${folder}/targets`, { recursive: true });
     const target = `${folder}/targets/singularity/target.json`;
@@ -183,7 +183,7 @@ framework singularity on z[1..2] { port = 7100  environment { A = b }  on z2 { i
 
 describe("an edit has the same verdict as with the record of the earlier cluster file", () => {
   test("for generated edits", () => {
-    const off = [...offByDefault, "myid-positional"].map((code) => [code, "off"] as const);
+    const off = ["myid-positional"].map((code) => [code, "off"] as const);
     const analyzeModel = (cluster: Parameters<typeof printCluster>[0]): Analysis => {
       const { files, jsonFiles: otherFiles, definitions } = printCluster(cluster);
       const { input } = analysisOf(files, { definitions, otherFiles, environment: { PASSWORD: "long-enough" } });

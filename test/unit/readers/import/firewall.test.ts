@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { storeOf } from "../../../../src/readers/hosts/files/node-files.ts";
 import { importCluster, type ImportResult } from "../../../../src/readers/import/import-cluster.ts";
-import { analysisOf, settingsWith } from "../../../helpers/analyze.ts";
+import { analysisOf } from "../../../helpers/analyze.ts";
 import { generatedNodes } from "../../../helpers/import-again.ts";
 import { targets } from "../../../helpers/init.ts";
 
@@ -32,7 +32,7 @@ function importFrom(source: string, without?: string): Promise<ImportResult> {
 
 /** The nodes with a firewall; undefined if the file doesn't compile. */
 function restrictedNodes(text: string): readonly string[] | undefined {
-  const { checked } = analysisOf(text, { settings: settingsWith("firewall-missing") });
+  const { checked } = analysisOf(text, { unstated: ["firewall-missing"] });
   return checked?.nodes.filter(({ firewall }) => firewall !== undefined).map(({ name }) => name);
 }
 

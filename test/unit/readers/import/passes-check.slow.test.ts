@@ -31,8 +31,8 @@ const faults: Readonly<Record<string, readonly string[]>> = {
   "backup-of-etc": ["ip-missing"],
   "client-port-of-server": ["address-loopback"],
   "compose-on-each-host": ["setting-ineffective"],
-  // The file with the passwords is missing.
-  "compose-relative-mounts": ["option-required"],
+  // The file with the passwords is missing, and the admin server is open.
+  "compose-relative-mounts": ["option-required", "authentication-incomplete"],
   // Agents that leave their containers lose their tasks, so the first rollout is blocked.
   "containers-as-typed": ["way-unsafe"],
   mesoscloud: ["way-unsafe"],

@@ -38,7 +38,7 @@ test("options from a JSON file and from variables without a common prefix, and n
     cluster c { os = debian12 }
     node m[1..2] at 10.0.0.[1..2]
     ensemble one on m1 { packaging = container }
-    ensemble two on m2 { packaging = confluent  jute.maxbuffer = 4MB }
+    ensemble two on m2 { packaging = confluent  version = 3.8.4  jute.maxbuffer = 4MB }
     masters on m1 { zk = one/mesos }
     framework mesos-dns on m1 { resolvers = ["10.0.0.53"]  ttl = 30 }
     framework m3s on m1 { MESOS_MASTER = "leader.mesos:5050"  K3S_TOKEN = unset  DS_MYSQL_PASSWORD = unset }
@@ -49,6 +49,7 @@ test("options from a JSON file and from variables without a common prefix, and n
     "ensemble main on m1 { packaging = container }
 
     ensemble ensemble2 on m2 {
+      version        = 3.8.4
       packaging      = confluent
       jute.maxbuffer = 4194304
     }

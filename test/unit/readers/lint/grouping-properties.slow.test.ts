@@ -1,8 +1,9 @@
 // Generated layouts: a corrupted server list is always reported, and unrelated valid servers never cause a finding.
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { runs } from "../../../helpers/fuzz.ts";
+import { isFull, runs } from "../../../helpers/fuzz.ts";
 import { basicSettings, checkFiles, composeFile, problemsIn, type Files } from "../../../helpers/daemon-files.ts";
+import { listExceptions } from "../../../helpers/exceptions.ts";
 
 const layouts = ["numbered directories", "named directories", "data centers", "numbered files", "Compose"] as const;
 const words = ["ash", "birch", "cedar", "elm", "fir"];
@@ -85,6 +86,15 @@ const corruptions: Record<string, (lines: readonly string[], peer: number, own: 
   "no list": () => [],
 };
 
+const uncertain = listExceptions<{ layout: string; kind: string; shape: Shape }>({
+  "a Compose file can have several ensembles, and this service shares no address or name with the others": (each) =>
+    each.layout === "Compose" &&
+    each.shape.hosts === "addresses" &&
+    (each.kind === "no list" || (each.kind === "wrong hosts" && each.shape.ownHost !== "listed")),
+  "only the name of its directory connects this host to the others": ({ layout, kind }) =>
+    layout.startsWith("numbered") && /no list|wrong hosts/.test(kind),
+});
+
 test.each(layouts)("a corrupted list is reported in %s", async (layout) => {
   const shapes = shapeWith(fc.constantFrom(3, 5));
   const kinds = fc.constantFrom(...Object.entries(corruptions));
@@ -103,15 +113,10 @@ test.each(layouts)("a corrupted list is reported in %s", async (layout) => {
     const { diagnostics } = await checkFiles(writeServers(servers, layout));
     const found = diagnostics.filter(({ code }) => code === "server-list-mismatch");
     expect(found).not.toEqual([]);
-    // The services of one Compose file, and numbered hosts with a list each, certainly belong together. A Compose file can have
-    // several ensembles, though, so a service needs an address or a name in common with the others.
-    const sharesNothing =
-      shape.hosts === "addresses" && (kind === "no list" || (kind === "wrong hosts" && shape.ownHost !== "listed"));
-    if (
-      (layout === "Compose" && !sharesNothing) ||
-      (layout.startsWith("numbered") && !/no list|wrong hosts/.test(kind))
-    )
-      expect(found.map(({ severity }) => severity)).not.toContain("information");
+    // The services of one Compose file, and numbered hosts with a list each, certainly belong together.
+    const isNotice = found.some(({ severity }) => severity === "information");
+    if (isNotice && (layout === "Compose" || layout.startsWith("numbered")))
+      expect(uncertain.excuse({ layout, kind, shape }), "only a notice").toBe(true);
     // The finding is a notice only if the grouping is an assumption.
     for (const each of found.filter(({ severity }) => severity === "information"))
       expect(JSON.stringify(each)).toContain("assumed to be part of the same cluster");
@@ -127,3 +132,5 @@ test.each(layouts)("unrelated valid servers have no problems in %s", async (layo
   });
   await fc.assert(property, { ...runs(80), endOnFailure: true });
 });
+
+if (isFull) uncertain.testAllAreNeeded();

@@ -1,12 +1,11 @@
 // `peer_users`, `kerberos` and `client-config --acls`: diagnostics, plans and printed settings.
-import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { messageOf } from "../../../../src/compiler/diagnostics/describe.ts";
 import { recordOf } from "../../../../src/compiler/record/record-of.ts";
 import { requirementsOf } from "../../../../src/operations/preflight/requirements.ts";
-import { analysisOf, diagnosticsOf, type Given } from "../../../helpers/analyze.ts";
-import { temporaryFolder } from "../../../helpers/folder.ts";
+import { specificAnalysisOf, specificDiagnosticsOf, type Given } from "../../../helpers/analyze.ts";
+import { temporaryFolder, writeCluster } from "../../../helpers/folder.ts";
 import { mesosc } from "../../../helpers/cli.ts";
 
 const environment = { a: "a-secret", b: "b-secret", admin: "admin-secret", kafka: "kafka-secret", solr: "solr-secret" };
@@ -21,7 +20,7 @@ const cluster = (settings: string, at = "z[1..3].lab.test"): string =>
 const tarball = (version: string): string => `packaging = tarball  version = ${version}\n`;
 const addresses = "10.0.0.[1..3]";
 const findings = (text: string, given: Given = {}): readonly string[] =>
-  diagnosticsOf(text, { environment, ...given }).map((each) => `${each.code.severity} ${messageOf(each)}`);
+  specificDiagnosticsOf(text, { environment, ...given }).map((each) => `${each.code.severity} ${messageOf(each)}`);
 
 describe("check", () => {
   test.each([
@@ -37,7 +36,7 @@ describe("check", () => {
     kerberos("peers = false") + peers("a"),
   ])("accepts %s", (settings) => {
     expect(findings(cluster(settings))).toEqual([]);
-    expect(analysisOf(cluster(settings), { withoutSecrets: true }).checked).toBeDefined();
+    expect(specificAnalysisOf(cluster(settings), { withoutSecrets: true }).checked).toBeDefined();
   });
 
   test.each([
@@ -86,7 +85,7 @@ describe("check", () => {
 });
 
 test("preflight requires each node's keytab", () => {
-  const analysis = analysisOf(cluster(`${kerberos()} on z2 { kerberos { keytab = "/other" } }`));
+  const analysis = specificAnalysisOf(cluster(`${kerberos()} on z2 { kerberos { keytab = "/other" } }`));
   const { checked } = analysis;
   const claims = checked?.nodes.flatMap((node) =>
     requirementsOf(checked, node, { policy: analysis }).map(({ claim }) => claim),
@@ -99,7 +98,7 @@ describe("plan", () => {
   async function plan(before: string, after: string): Promise<string> {
     const folder = temporaryFolder({ "c.mesos": `${cluster(before)}client kafka` });
     await mesosc(["compile", "c.mesos", "-o", "out"], { folder, environment });
-    writeFileSync(join(folder, "c.mesos"), `${cluster(after)}client kafka`);
+    writeCluster(join(folder, "c.mesos"), `${cluster(after)}client kafka`);
     const { results, messages } = await mesosc(["plan"], { folder, environment });
     return results + messages;
   }
@@ -164,7 +163,7 @@ describe("the users in your own JAAS file", () => {
     const given = { otherFiles: { "jaas.conf": `Server /* a */ { // b\n ${module} user_app="x"; };` } };
     const text = withFile("sessionRequireClientSASLAuth = true");
     expect(findings(text, given)).toEqual([]);
-    const { checked, diagnostics } = analysisOf(text.replace('secret("file:', 'file("'), given);
+    const { checked, diagnostics } = specificAnalysisOf(text.replace('secret("file:', 'file("'), given);
     const setting = checked?.roles[0]?.members[0]?.settings.get("java.security.auth.login.config");
     expect([diagnostics.filter(({ code }) => code.severity !== "information"), setting?.text]).toEqual([
       [],
@@ -174,7 +173,7 @@ describe("the users in your own JAAS file", () => {
 
   test("the record has the passwords of the section that the servers use", () => {
     const text = withFile("sasl.serverconfig = Clients").replace("= app", "= other");
-    const { checked } = analysisOf(text, { otherFiles: { "jaas.conf": twoSections } });
+    const { checked } = specificAnalysisOf(text, { otherFiles: { "jaas.conf": twoSections } });
     const service = checked && recordOf(checked).nodes[0]?.services[0];
     expect(Object.keys(service?.access?.["credentials"] ?? {})).toEqual(["other"]);
   });

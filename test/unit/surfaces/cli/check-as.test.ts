@@ -1,6 +1,7 @@
 // `mesosc check --as` reports what an upgrade would break.
 import { expect, test } from "vitest";
 import { mesosc } from "../../../helpers/cli.ts";
+import { stated } from "../../../helpers/statements.ts";
 
 const cluster = `cluster c { versions { mesos = 0.28.3  marathon = 1.1.7 } }
 node m[1..3] at 10.0.0.[1..3]
@@ -9,7 +10,7 @@ masters on m[1..3] { slave_ping_timeout = 20s }
 framework marathon on m[1..2] { max_tasks_per_offer = 5  mesos_user = root }
 `;
 
-const check = (...words: string[]) => mesosc(["check", "-", ...words], { input: cluster });
+const check = (...words: string[]) => mesosc(["check", "-", ...words], { input: stated(cluster) });
 
 test("the file is valid for its own versions", async () => {
   expect((await check()).exitCode).toBe(0);

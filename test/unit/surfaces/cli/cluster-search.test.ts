@@ -1,20 +1,20 @@
 // The search for cluster files reads what a link leads to, or reports why it doesn't.
 import { execFileSync } from "node:child_process";
-import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, symlinkSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import { realDisk } from "../../../../src/compiler/workspace/real-disk.ts";
 import { createDocuments } from "../../../../src/surfaces/lsp/documents.ts";
 import { createFiles } from "../../../../src/surfaces/lsp/files.ts";
 import { mesosc } from "../../../helpers/cli.ts";
-import { temporaryFolder } from "../../../helpers/folder.ts";
+import { temporaryFolder, writeCluster } from "../../../helpers/folder.ts";
 
 const cluster = (name: string, network: number, count = 3): string =>
-  `cluster ${name}\nnode zk[1..${count}] at 10.${network}.0.[1..${count}]\nensemble main on zk*\n`;
+  `cluster ${name} { os = ubuntu26.04  firewall = none }\nnode zk[1..${count}] at 10.${network}.0.[1..${count}]\nensemble main on zk*\n`;
 const [dev, fourVoters] = [cluster("dev", 1), cluster("prod", 2, 4)];
 const split = {
   "real/nodes.mesos": "node zk[1..3] at 10.0.0.[1..3]\n",
-  "real/c.mesos": 'cluster c\ninclude "nodes.mesos"\nensemble main on zk*\n',
+  "real/c.mesos": 'cluster c { os = ubuntu26.04  firewall = none }\ninclude "nodes.mesos"\nensemble main on zk*\n',
 };
 
 type Names = Readonly<Record<string, string>>;
@@ -62,7 +62,7 @@ test.each(["linked", "linked/*.mesos", "linked/c.mesos linked/nodes.mesos", "lin
 test.each(["p/prod", "store/v2"])("a linked file is compared with %s.snap", async (name) => {
   const { base, run } = checkout({ "store/v2.mesos": dev }, { "p/prod.mesos": "../store/v2.mesos" });
   await run(`compile ${name}.mesos --format snapshot -o ${name}.snap`);
-  writeFileSync(join(base, "store/v2.mesos"), dev.replace("zk*", "zk* { ids = { zk1: 2, zk2: 1, zk3: 3 } }"));
+  writeCluster(join(base, "store/v2.mesos"), dev.replace("zk*", "zk* { ids = { zk1: 2, zk2: 1, zk3: 3 } }"));
   const expected = await run(`check ${name}.mesos`);
   expect(expected.exitCode).toBe(1);
   for (const operand of ["p", "."]) expect(await run(`check ${operand}`)).toEqual(expected);

@@ -18,7 +18,7 @@ import {
 import { createTemporaryFiles } from "../../../../src/surfaces/lsp/temporary-files.ts";
 import { realDisk } from "../../../../src/compiler/workspace/real-disk.ts";
 import { serve } from "../../../../src/surfaces/lsp/server.ts";
-import { temporaryFolder } from "../../../helpers/folder.ts";
+import { strictFolder } from "../../../helpers/folder.ts";
 
 const bundle = join(import.meta.dirname, "../../../../dist/mesosc.js");
 
@@ -106,7 +106,7 @@ export function plainText(text: unknown): string {
 
 /** Starts an editor in a temporary directory with these files. Its server is the built bundle. */
 export async function startEditor(files: Files, options: EditorOptions = {}): Promise<EditorWithProcess> {
-  const folder = temporaryFolder(files);
+  const folder = strictFolder(files);
   const [node, program] = options.command ?? [process.execPath, bundle];
   const server = spawn(node, [program, "lsp", "--stdio"], {
     cwd: folder,
@@ -134,7 +134,7 @@ export async function startEditor(files: Files, options: EditorOptions = {}): Pr
 
 /** Like `startEditor`, with an in-process server that starts much faster but can't read compile output. */
 export async function startEditorInProcess(files: Files, options: EditorOptions = {}): Promise<Editor> {
-  const folder = temporaryFolder(files);
+  const folder = strictFolder(files);
   const [toServer, toEditor] = [new PassThrough(), new PassThrough()];
   serve(createConnection(new StreamMessageReader(toServer), new StreamMessageWriter(toEditor)), {
     disk: realDisk,

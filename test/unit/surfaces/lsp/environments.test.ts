@@ -10,7 +10,7 @@ import { openTexts, placeAt, placeOf } from "./in-memory.ts";
 import { renamed } from "./two-environments.ts";
 
 const prod =
-  "cluster prod { os = debian12 }\nnode m[1..5] at 10.0.0.[1..5]\nensemble main on m* { tickTime = 2000  jvm { heap = 4GB } }\n";
+  "cluster prod { os = ubuntu26.04  firewall = none }\nnode m[1..5] at 10.0.0.[1..5]\nensemble main on m* { tickTime = 2000  jvm { heap = 4GB } }\n";
 const start = 'include "prod.mesos"\namend cluster dev\namend node m[1..3] at 10.1.0.[1..3]\n';
 const dev = `${start}amend ensemble main { initLimit = 20  drop jvm }\n`;
 

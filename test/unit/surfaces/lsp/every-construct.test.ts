@@ -93,7 +93,7 @@ const constructs: Readonly<Record<string, Construct>> = {
   cluster: {
     parts: "cluster NAME block",
     completion: [
-      ["{ o|s = debian12", "os"],
+      ["{ o|s = ubuntu26.04", "os"],
       ["ssh { |user", "jump"],
     ],
     hover: [
@@ -329,7 +329,7 @@ const constructs: Readonly<Record<string, Construct>> = {
     completion: [["hostname = |unset", "unset"]],
     hover: [
       ["= un|set", "Omits an option"],
-      ["os = deb|ian12", "Debian 12"],
+      ["os = ubu|ntu26.04", "Ubuntu 26.04"],
     ],
     definition: [["$li|mit", "let |limit"]],
     rename: [["$li|mit", "most", "let most", "$most"]],

@@ -85,7 +85,7 @@ const steps: Readonly<Record<string, readonly [example: string, write: (writer: 
 
 test.each(Object.entries(steps))("%s", async (name, [example, write]) => {
   const tokensOf = (text: string): readonly string[] => tokenize(text).tokens.map(({ image }) => image);
-  const writer = createWriter("|", { name: "zk.mesos", isStrict: true });
+  const writer = createWriter("|", { name: "zk.mesos" });
   await write(writer);
   expect(tokensOf(writer.text())).toEqual(tokensOf(example));
   expect(writer.errors()).toEqual([]);

@@ -8,7 +8,6 @@ import { createSession, type Session } from "../../../../src/surfaces/lsp/sessio
 import { memoryDisk } from "../../../../src/surfaces/library/memory-disk.ts";
 import { realDisk } from "../../../../src/compiler/workspace/real-disk.ts";
 import { definitionValues, linkedBuiltinTargets } from "../../../../src/compiler/workspace/workspace.ts";
-import { withoutStatements } from "../../../helpers/test-run.ts";
 import { capableEditor } from "./editor.ts";
 
 export interface Opened extends Session {
@@ -23,8 +22,6 @@ export interface OpenOptions {
   readonly capabilities?: ClientCapabilities;
   readonly definitions?: Readonly<Record<string, string>>;
   readonly environment?: Readonly<Record<string, string>>;
-  /** Reports a missing `os` or version, which tests may otherwise omit. */
-  readonly isStrict?: boolean;
   /** Saves the documents and these files on a disk in memory. */
   readonly otherFiles?: Readonly<Record<string, string>>;
 }
@@ -39,13 +36,7 @@ export function openTexts(texts: string | Readonly<Record<string, string>>, opti
   );
   const disk = options.otherFiles === undefined ? realDisk : memoryDisk(new Map(saved));
   const documents = createDocuments(disk, folder);
-  const strict = createFiles(disk, documents, () => []);
-  const lenient: typeof strict.settings = (identity) => {
-    const found = strict.settings(identity);
-    const severities = new Map([...withoutStatements, ...found.settings.severities]);
-    return { ...found, settings: { ...found.settings, severities } };
-  };
-  const files = options.isStrict === true ? strict : { ...strict, settings: lenient };
+  const files = createFiles(disk, documents, () => []);
   const project = createProject({
     disk,
     documents,

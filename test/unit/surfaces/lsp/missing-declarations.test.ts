@@ -1,8 +1,10 @@
 // The quick fixes that declare a missing cluster, node, ensemble or masters.
 import { expect, test } from "vitest";
 import { createWriter } from "./writer.ts";
+import { statementCodes } from "../../../helpers/statements.ts";
 
-const head = "cluster c\nnode m[1..3] at 10.0.0.[1..3]\n";
+const head =
+  "cluster c { os = ubuntu26.04  firewall = none  versions { mesos = 1.11.0 } }\nnode m[1..3] at 10.0.0.[1..3]\n";
 const ensemble = "ensemble main on m*\n";
 
 // The first fix inserts the text between « and ».
@@ -31,8 +33,10 @@ test.each([
   const writer = createWriter(marked.replaceAll(/«[^»]*»/g, ""));
   const [first] = await writer.fixes();
   expect(await writer.fix(first?.title ?? "a fix")).toBe(marked.replaceAll(/[«»]/g, ""));
-  // A value that only the user has remains an error.
-  expect(writer.errors()[0]).toBe(/ (?:at|on) (?:\n|»)/.test(marked) ? "syntax-error" : undefined);
+  // A value that only the user has remains an error. Most of these texts also lack settings such as `os`.
+  expect(writer.errors().find((code) => !statementCodes.includes(code))).toBe(
+    / (?:at|on) (?:\n|»)/.test(marked) ? "syntax-error" : undefined,
+  );
 });
 
 test.each([

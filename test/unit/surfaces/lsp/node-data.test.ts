@@ -31,7 +31,7 @@ function jsonOf(entries: object): string {
 }
 
 const head =
-  'cluster c { os = debian12  firewall = none  versions { mesos = 1.11.0 } }\nnode * from json("hosts.json")\n';
+  'cluster c { os = ubuntu26.04  firewall = none  versions { mesos = 1.11.0 } }\nnode * from json("hosts.json")\n';
 const base = `${head}ensemble main on role = master\nmasters on role = master\n`;
 
 /** `|` is the cursor. */

@@ -6,7 +6,7 @@ import { codeAction } from "../../../../src/surfaces/lsp/requests/code-action.ts
 import type { CodeAction, TextDocumentEdit, TextEdit } from "vscode-languageserver";
 import { openTexts, placeAt } from "./in-memory.ts";
 
-const head = `cluster c { os = debian12  versions { mesos = 1.11.0  marathon = 1.11.24 } }
+const head = `cluster c { os = ubuntu26.04  firewall = none  versions { mesos = 1.11.0  marathon = 1.11.24 } }
 node z[1..3] at 10.0.0.[1..3]
 `;
 
@@ -48,7 +48,7 @@ test.each([
 });
 
 test.each([
-  "ensemble main on z* { packaging = custom  user = zookeeper }",
+  "ensemble main on z* { packaging = custom  version = 3.9.7  user = zookeeper }",
   "ensemble main on z* { kerberos {} }",
   'ensemble main on z* { dataDir = "/${disk}" }',
   `${mesos}framework marathon on z1 { metrics_statsd = true  metrics_statsd_port = 8125  mesos_user = root }`,

@@ -15,9 +15,11 @@ import type {
 } from "vscode-languageserver";
 import { mesosc } from "../../../helpers/cli.ts";
 import { capableEditor, startEditor, startEditorInProcess, type Editor } from "./editor.ts";
+import { writeCluster } from "../../../helpers/folder.ts";
 
 const nodes = "node m[1..3] at 10.0.0.[1..3]\n";
-const sound = `cluster c\n${nodes}ensemble main on m[1..3]\nmasters on m[1..3] { log_dir = "/var/log/mesos" }\n`;
+const head = "cluster c { os = ubuntu26.04  firewall = none  versions { mesos = 1.11.0 } }";
+const sound = `${head}\n${nodes}ensemble main on m[1..3]\nmasters on m[1..3] { log_dir = "/var/log/mesos" }\n`;
 
 /** Omits the information about outdated versions, log files and open access. */
 async function codes(editor: Editor, name: string): Promise<unknown[]> {
@@ -145,7 +147,7 @@ test("a change on disk is detected", async () => {
   await editor.open("cluster.mesos", main);
   expect(await codes(editor, "cluster.mesos")).toContain("include-not-found");
   expect(editor.serverMessages.map(({ method }) => method)).toContain("client/registerCapability");
-  writeFileSync(join(editor.folder, "nodes.mesos"), nodes);
+  writeCluster(join(editor.folder, "nodes.mesos"), nodes);
   await editor.notify("workspace/didChangeWatchedFiles", { changes: [{ uri: editor.uri("nodes.mesos"), type: 1 }] });
   expect(await codes(editor, "cluster.mesos")).toEqual([]);
 });
@@ -168,7 +170,7 @@ test("files that values refer to are watched", async () => {
 });
 
 test("each folder of the workspace has its own settings", async () => {
-  const text = `let release = "1.0.0"\n${sound.replace("cluster c", "cluster c { versions { mesos = $release } }")}`;
+  const text = `let release = "1.0.0"\n${sound.replace("1.11.0", () => "$release")}`;
   const editor = await startEditorInProcess(
     { "one/cluster.mesos": text, "two/cluster.mesos": text },
     {
@@ -183,7 +185,7 @@ test("each folder of the workspace has its own settings", async () => {
 });
 
 test("custom targets are loaded again when they change", async () => {
-  const text = `${sound}framework singularity on m[1..2]\n`;
+  const text = `${sound}framework singularity on m[1..2] { version = 1.5.0 }\n`;
   const editor = await startEditorInProcess({ "cluster.mesos": text }, { settings: { targets: ["targets"] } });
   await editor.open("cluster.mesos", text);
   expect(await codes(editor, "cluster.mesos")).toContain("unknown-name");
@@ -222,7 +224,7 @@ test("mesosc.json also excludes files that are not saved yet", async () => {
   mkdirSync(join(editor.folder, "old"));
   await editor.open("old/new.mesos", "let a = 1\n");
   expect(await codes(editor, "old/new.mesos")).toEqual([]);
-  writeFileSync(join(editor.folder, "old/new.mesos"), "let a = 1\n");
+  writeCluster(join(editor.folder, "old/new.mesos"), "let a = 1\n");
   await editor.notify("textDocument/didSave", { textDocument: { uri: editor.uri("old/new.mesos") } });
   await editor.notify("workspace/didChangeWatchedFiles", {
     changes: [{ uri: editor.uri("old/new.mesos"), type: 1 }],
@@ -265,7 +267,7 @@ test("nothing is registered that the editor doesn't support", async () => {
 });
 
 test("initialization options are used if the editor doesn't support workspace/configuration", async () => {
-  const text = `let release = "1.0.0"\n${sound.replace("cluster c", "cluster c { versions { mesos = $release } }")}`;
+  const text = `let release = "1.0.0"\n${sound.replace("1.11.0", () => "$release")}`;
   const editor = await startEditorInProcess(
     { "cluster.mesos": text },
     { capabilities: {}, settings: { mesosc: { definitions: { release: "0.9.9" } } } },
@@ -276,7 +278,7 @@ test("initialization options are used if the editor doesn't support workspace/co
 
 test("positions are in UTF-16, whatever else the editor offers", async () => {
   const character = 17;
-  const text = `/* é😀 */ cluster c\n${sound.replace("cluster c\n", "")}`.replace("cluster c", "cluster é");
+  const text = `/* é😀 */ ${sound}`.replace("cluster c", "cluster é");
   const editor = await startEditorInProcess(
     {},
     { capabilities: { general: { positionEncodings: ["utf-8", "utf-16"] } } },
@@ -572,7 +574,8 @@ test("the lens of the cluster shows the plan for the changes since the last comp
 });
 
 test("an edit is compared with the output directory next to the cluster file, from the first compile on", async () => {
-  const before = "cluster p { os = debian13 }\nnode zk[1..3] at 10.0.0.[1..3]\nensemble main on zk*\n";
+  const before =
+    "cluster p { os = ubuntu26.04  firewall = none }\nnode zk[1..3] at 10.0.0.[1..3]\nensemble main on zk*\n";
   const after = before.replaceAll("[1..3]", "[2..4]");
   const editor = await startEditor({ "prod/c.mesos": before });
   const codes = async () => (await editor.diagnostics("prod/c.mesos")).map(({ code }) => code);
@@ -601,7 +604,7 @@ test.each([
   [{}, ["state-moved"]],
   [{ limit: "70" }, []],
 ])("with the definitions %j, a safe move gives %j, and the plan has its notice", async (definitions, codes) => {
-  const before = `cluster p { os = debian13 }
+  const before = `cluster p { os = ubuntu26.04  firewall = none }
 let limit = 60
 node zk[1..3] at 10.0.0.[1..3]
 ensemble main on zk* { maxClientCnxns = $limit }

@@ -5,7 +5,7 @@ import { openTexts, placeAt, type Opened } from "./in-memory.ts";
 
 export type Texts = Readonly<Record<string, string>>;
 
-export const prod = `cluster prod { os = debian12  firewall = nftables  versions { mesos = 1.11.0 }  ssh { user = admin } }
+export const prod = `cluster prod { os = ubuntu26.04  firewall = nftables  versions { mesos = 1.11.0  marathon = 1.11.24  mesos-dns = 0.10.1 }  ssh { user = admin } }
 let data = "/srv"
 let limit = 100
 node m[1..3] at 10.0.0.[1..3] { rack = r1  row = 7 }

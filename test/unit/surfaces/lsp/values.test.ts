@@ -10,7 +10,8 @@ import { hover } from "../../../../src/surfaces/lsp/requests/hover.ts";
 import { startEditorInProcess } from "./editor.ts";
 import { openTexts, placeOf } from "./in-memory.ts";
 
-const head = "cluster c { os = debian12  versions { mesos = 1.11.0 } }\nnode z[1..3] at 10.0.0.[1..3]\n";
+const head =
+  "cluster c { os = ubuntu26.04  firewall = none  versions { mesos = 1.11.0 } }\nnode z[1..3] at 10.0.0.[1..3]\n";
 const ensemble = "ensemble main on z*\n";
 
 function open(body: string, otherFiles: Readonly<Record<string, string>> = {}) {

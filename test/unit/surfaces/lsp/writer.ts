@@ -23,7 +23,6 @@ function completed(text: string, item: CompletionItem, typed: Readonly<Record<nu
 }
 
 interface WriterOptions {
-  readonly isStrict?: boolean;
   readonly name?: string;
   readonly others?: Readonly<Record<string, string>>;
   readonly capabilities?: ClientCapabilities;

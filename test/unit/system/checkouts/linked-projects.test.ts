@@ -13,7 +13,10 @@ function project(settings: string) {
   });
   const folder = join(base, "project");
   const ensemble = `ensemble main on z* { ${settings.replace("BASE", base)} }`;
-  put(join(folder, "c.mesos"), `cluster c { os = debian12 }\ninclude "parts/**/*.mesos"\n${ensemble}\n`);
+  put(
+    join(folder, "c.mesos"),
+    `cluster c { os = ubuntu26.04  firewall = none }\ninclude "parts/**/*.mesos"\n${ensemble}\n`,
+  );
   mkdirSync(join(folder, "parts"));
   symlinkSync("../../shared", join(folder, "parts/shared"));
   return { base, folder, run: (line: string) => mesosc(line.split(" "), { folder }) };

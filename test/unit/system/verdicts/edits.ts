@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { exampleCaCertificate, exampleKeyStore } from "../../../../src/compiler/checks/tls/example-certificate.ts";
 import { changeCodes } from "../../../../src/compiler/reporting.ts";
-import { analysisOf, analyzeTexts, withTaskUsers } from "../../../helpers/analyze.ts";
+import { analysisOf } from "../../../helpers/analyze.ts";
 import { badExamples } from "../../../helpers/examples.ts";
 import { editCluster } from "../../../helpers/oracle/edits.ts";
 import { generateCluster } from "../../../helpers/oracle/generate.ts";
@@ -189,16 +189,8 @@ export function generateEdit(seed: number, index: number): Edit {
   const generator = generators[index % generators.length] ?? anyEdit;
   for (;;) {
     const edit = generator(random);
-    if (!isDeepStrictEqual(edit.before, edit.after) && compiles(edit.after) && compiles(edit.before))
-      return { ...edit, before: withUsers(edit.before), after: withUsers(edit.after) };
+    if (!isDeepStrictEqual(edit.before, edit.after) && compiles(edit.after) && compiles(edit.before)) return edit;
   }
-}
-
-/** The commands don't get the user of the tasks that `analysisOf` adds. */
-function withUsers(all: Files): Files {
-  const { "hosts.json": addresses = "", ...files } = all;
-  const analysis = analyzeTexts(files, { environment, otherFiles: { "hosts.json": addresses } });
-  return { ...all, ...withTaskUsers(files, analysis) };
 }
 
 function compiles({ "hosts.json": addresses = "", ...files }: Files): boolean {

@@ -3,7 +3,6 @@ import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import type { DiagnosticsJson } from "../../../../src/compiler/diagnostics/formats/json.ts";
 import { changeCodes } from "../../../../src/compiler/reporting.ts";
-import { offByDefault } from "../../../helpers/analyze.ts";
 import type { Random } from "../../../helpers/oracle/random.ts";
 import { runPullRequestJob } from "../../../helpers/pull-request-job.ts";
 import type { Editor } from "../../surfaces/lsp/editor.ts";
@@ -204,7 +203,7 @@ async function tryJob(
 
 /** A base isn't deployed, so it is excluded. */
 function settingsWithout(codes: readonly string[]): string {
-  const severities = Object.fromEntries([...offByDefault, ...codes].map((code) => [code, "off"]));
+  const severities = Object.fromEntries(codes.map((code) => [code, "off"]));
   return JSON.stringify({ severities, exclude: ["base.mesos"] });
 }
 

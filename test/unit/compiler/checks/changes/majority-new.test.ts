@@ -2,7 +2,6 @@
 import { expect, test } from "vitest";
 import { noSettings } from "../../../../../src/compiler/settings/settings.ts";
 import { messages, testMarks } from "../../../../helpers/findings.ts";
-import { withoutStatements } from "../../../../helpers/test-run.ts";
 const code = "majority-new";
 const ensemble = (selector: string, { name = "main", block = "" } = {}) =>
   `cluster c\nnode zk[1..9] at 10.0.0.[1..9]\nensemble ${name} on ${selector} ${block}\n`;
@@ -24,7 +23,10 @@ test.each([
 ])("%s cannot become %s at once", (before, after) => {
   const settings = {
     ...noSettings,
-    severities: new Map([...withoutStatements, ["myid-changed", "off"], ["myid-positional", "off"]] as const),
+    severities: new Map([
+      ["myid-changed", "off"],
+      ["myid-positional", "off"],
+    ] as const),
   };
   expect(messages(code, ensemble(after), { previous: ensemble(before), settings })).toHaveLength(1);
 });

@@ -2,7 +2,6 @@
 import { expect, test } from "vitest";
 import { noSettings } from "../../../../../src/compiler/settings/settings.ts";
 import { help, messages } from "../../../../helpers/findings.ts";
-import { withoutStatements } from "../../../../helpers/test-run.ts";
 
 const code = "quorum-new";
 const masters = (selector: string, block = "") =>
@@ -33,7 +32,7 @@ test("one master cannot become three at once", () => {
 
 test("with a quorum of 1, new masters must not start an empty registry", () => {
   const previous = masters("m1");
-  const settings = { ...noSettings, severities: new Map([...withoutStatements, ["quorum-wrong", "off" as const]]) };
+  const settings = { ...noSettings, severities: new Map([["quorum-wrong", "off" as const]]) };
   expect(messages(code, masters("m[1..3]", "{ quorum = 1 }"), { previous, settings })).toEqual([
     "m2 and m3 can replace the registry with an empty one, because the quorum is only 1",
   ]);

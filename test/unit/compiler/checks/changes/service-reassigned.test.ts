@@ -1,18 +1,17 @@
 // Edits that would give one role's service or data to another role.
-import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { compile, snapshot, snapshotDiff } from "../../../../helpers/library.ts";
 import { blockingDecisions } from "../../../../../src/operations/plan/plan.ts";
-import { analysisOf } from "../../../../helpers/analyze.ts";
+import { specificAnalysisOf } from "../../../../helpers/analyze.ts";
 import { planBetween } from "../../../../helpers/plan.ts";
 import { mesosc } from "../../../../helpers/cli.ts";
 import { afterFix, help, messages } from "../../../../helpers/findings.ts";
-import { temporaryFolder } from "../../../../helpers/folder.ts";
+import { temporaryFolder, writeCluster } from "../../../../helpers/folder.ts";
 
 const code = "service-reassigned";
 const cluster = (...roles: readonly string[]): string =>
-  `cluster c { os = debian12  versions { mesos = 1.11.0-0.9.0  marathon = 1.9.109 } }\nnode z[1..6] at 10.0.0.[1..6]\n${roles.join("\n")}\n`;
+  `cluster c { os = ubuntu26.04  firewall = none  versions { mesos = 1.11.0-0.9.0  marathon = 1.9.109 } }\nnode z[1..6] at 10.0.0.[1..6]\n${roles.join("\n")}\n`;
 const otherPorts = "clientPort = 2182  peerPort = 2889  electionPort = 3889";
 const main = "ensemble main on z[1..3]";
 const kafka = `ensemble kafka on z[1..3] { ${otherPorts} }`;
@@ -175,7 +174,7 @@ test.each<Edit>([
 test("a server that moves to an ensemble with more servers is only a notice, and doesn't block a rollout", () => {
   const before = cluster(main, "ensemble b on z[4..6]");
   const severities = (...roles: readonly string[]) =>
-    analysisOf(cluster(...roles), { previous: before }).diagnostics.flatMap((each) =>
+    specificAnalysisOf(cluster(...roles), { previous: before }).diagnostics.flatMap((each) =>
       each.code.code === code ? each.code.severity : [],
     );
   const exchanged = ["ensemble main on z1, z2, z6", "ensemble b on z4, z5, z3"];
@@ -250,13 +249,13 @@ test("a new file under a glob is refused until it is allowed", async () => {
   const folder = temporaryFolder({ "cluster.mesos": cluster('include "roles/*.mesos"'), "roles/main.mesos": main });
   const run = () => mesosc(["compile", "cluster.mesos", "-o", "out"], { folder });
   await run();
-  writeFileSync(join(folder, "roles/kafka.mesos"), kafka);
+  writeCluster(join(folder, "roles/kafka.mesos"), kafka);
   expect(await run()).toMatchObject({ exitCode: 1, messages: expect.stringContaining("a glob is sorted by name") });
-  writeFileSync(join(folder, "roles/kafka.mesos"), `# mesosc: allow ${code} moved by hand\n${kafka}`);
+  writeCluster(join(folder, "roles/kafka.mesos"), `# mesosc: allow ${code} moved by hand\n${kafka}`);
   // No rollout can exchange the data.
   expect(await run()).toMatchObject({ exitCode: 1, messages: expect.stringContaining("error[way-unsafe]") });
   const comments = [code, "way-unsafe"].map((each) => `# mesosc: allow ${each} moved by hand\n`).join("");
-  writeFileSync(join(folder, "roles/kafka.mesos"), comments + kafka);
+  writeCluster(join(folder, "roles/kafka.mesos"), comments + kafka);
   expect(await run()).toMatchObject({ exitCode: 0 });
 });
 

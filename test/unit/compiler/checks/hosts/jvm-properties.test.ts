@@ -2,13 +2,13 @@
 import { expect, test } from "vitest";
 import { describe as inWords } from "../../../../../src/compiler/diagnostics/describe.ts";
 import { linkedBuiltinTargets } from "../../../../../src/compiler/workspace/workspace.ts";
-import { diagnosticsOf } from "../../../../helpers/analyze.ts";
+import { specificDiagnosticsOf } from "../../../../helpers/analyze.ts";
 
 function found(options: readonly string[], more = "", addresses = "10.0.0.[1..3]"): readonly string[] {
   const text = `cluster c { os = debian12 }
 node z[1..3] at ${addresses}
 ensemble main on z* { jvm { options = ${JSON.stringify(options)} }  ${more} }`;
-  return diagnosticsOf(text, { environment: { PASSWORD: "Zr8kq2LmX4" } }).map((diagnostic) => {
+  return specificDiagnosticsOf(text, { environment: { PASSWORD: "Zr8kq2LmX4" } }).map((diagnostic) => {
     const { message, help = "" } = inWords(diagnostic);
     return `${diagnostic.code.code}: ${message}; ${help}`;
   });
@@ -71,5 +71,5 @@ node m[1..3] at 10.0.0.[1..3]
 ensemble main on m*
 masters on m*
 framework marathon on m[1..2] { jvm { options = ["-Dhttp_port=8081"] } }`;
-  expect(diagnosticsOf(text).map((each) => inWords(each).help)).toEqual(["set `http_port = …` instead"]);
+  expect(specificDiagnosticsOf(text).map((each) => inWords(each).help)).toEqual(["set `http_port = …` instead"]);
 });

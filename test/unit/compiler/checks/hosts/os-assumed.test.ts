@@ -1,6 +1,5 @@
 // The error for nodes without `os`.
 import { expect, test } from "vitest";
-import { settingsWith } from "../../../../helpers/analyze.ts";
 import { mesosc } from "../../../../helpers/cli.ts";
 import { testMessages } from "../../../../helpers/findings.ts";
 
@@ -18,7 +17,7 @@ testMessages(
     ],
     "a node without a role": [`cluster c\nnode spare at 10.0.0.9\n${servers("{ os = debian12 }")}`],
   },
-  { settings: settingsWith("os-assumed") },
+  { unstated: ["os-assumed"] },
 );
 
 test("`explain os` names no default", async () => {

@@ -4,7 +4,7 @@ import { afterFix, help, messages } from "../../../../helpers/findings.ts";
 
 function cluster(names: string, roles: string): string {
   const nodes = names.split(" ").map((name, index) => `node ${name} at 10.0.0.${index + 1}\n`);
-  return `cluster c { os = debian12 }\n${nodes.join("")}${roles}`;
+  return `cluster c { os = ubuntu26.04  firewall = none }\n${nodes.join("")}${roles}`;
 }
 
 test.each([

@@ -1,6 +1,6 @@
 // For any partial authentication setup of a framework, one help line lists all missing settings.
 import { expect, test } from "vitest";
-import { diagnosticsOf } from "../../../../helpers/analyze.ts";
+import { specificDiagnosticsOf } from "../../../../helpers/analyze.ts";
 import { help, messages, completeCluster } from "../../../../helpers/findings.ts";
 
 const given = { environment: { MESOS_SECRET: "s3cr3t" } };
@@ -25,7 +25,7 @@ test.each([
   const advised = settings.replace("NAME", "…");
   expect(help(code, cluster(block), given)).toBe(`add \`${advised}\`, to match the masters' \`credentials\``);
   expect(
-    diagnosticsOf(completeCluster(cluster(`${block}  ${settings}`)), given).map((found) => found.code.code),
+    specificDiagnosticsOf(completeCluster(cluster(`${block}  ${settings}`)), given).map((found) => found.code.code),
   ).toEqual([]);
 });
 

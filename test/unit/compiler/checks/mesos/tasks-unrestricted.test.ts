@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { describe as describeDiagnostic } from "../../../../../src/compiler/diagnostics/describe.ts";
 import { linkedBuiltinTargets } from "../../../../../src/compiler/workspace/workspace.ts";
-import { diagnosticsOf, settingsWith } from "../../../../helpers/analyze.ts";
+import { diagnosticsOf } from "../../../../helpers/analyze.ts";
 
 const guide = readFileSync(join(import.meta.dirname, "../../../../../docs/mesos/security.md"), "utf8");
 const example = /```mesos\n(# file: [^]*?)```/.exec(guide)?.[1] ?? "";
@@ -20,7 +20,7 @@ const environment = {
 };
 
 function noticesOf(source: string, withoutSecrets = false) {
-  const all = diagnosticsOf(source, { settings: settingsWith("tasks-unrestricted"), environment, withoutSecrets });
+  const all = diagnosticsOf(source, { environment, withoutSecrets });
   expect(all.filter(({ code }) => code.severity === "error").map((each) => describeDiagnostic(each).message)).toEqual(
     [],
   );

@@ -7,13 +7,13 @@ import { describe } from "../../../../../src/compiler/diagnostics/describe.ts";
 import { generate } from "../../../../../src/compiler/generate/generate.ts";
 import { reveal } from "../../../../../src/support/secret.ts";
 import { compile, exportCluster } from "../../../../../src/surfaces/library/api.ts";
-import { analysisOf, diagnosticsOf, settingsWith } from "../../../../helpers/analyze.ts";
+import { analysisOf, diagnosticsOf } from "../../../../helpers/analyze.ts";
 import { backupArchive } from "../../../../helpers/backup-archive.ts";
 import { mesosc } from "../../../../helpers/cli.ts";
 import { strictFolder } from "../../../../helpers/folder.ts";
 
 const environment = { PASSWORD: "Xk7Qm2pLw9" };
-const strict = { settings: settingsWith("firewall-missing"), environment };
+const strict = { unstated: ["firewall-missing"], environment };
 
 const header = "cluster c { os = debian12  versions { mesos = 1.11.0 } }\n";
 const ensemble = `${header}node z[1..3] at 10.0.0.[1..3]\nensemble main on z*\n`;

@@ -1,7 +1,7 @@
 // Effects of Mesos agent options on the agent, its tasks and other services.
 import { expect, test } from "vitest";
 import { describe as inWords } from "../../../../../src/compiler/diagnostics/describe.ts";
-import { diagnosticsOf } from "../../../../helpers/analyze.ts";
+import { specificDiagnosticsOf } from "../../../../helpers/analyze.ts";
 import { planBetween } from "../../../../helpers/plan.ts";
 
 const cluster = (
@@ -16,7 +16,7 @@ agents on a* { ${settings} }
 `;
 
 function found(settings: string, release?: string): string {
-  return diagnosticsOf(cluster(settings, release))
+  return specificDiagnosticsOf(cluster(settings, release))
     .map((diagnostic) => inWords(diagnostic).message)
     .join("\n");
 }
@@ -162,7 +162,7 @@ test("agents whose tasks don't survive a change are drained, and the change stil
 
 test("both of Marathon's timeouts must allow for pulling the image", () => {
   const withMarathon = (settings: string): string =>
-    diagnosticsOf(
+    specificDiagnosticsOf(
       `${cluster("executor_registration_timeout = 10min", "0.24.1")}framework marathon on m* { version = 0.11.0  ${settings} }`,
     )
       .map((diagnostic) => inWords(diagnostic).message)

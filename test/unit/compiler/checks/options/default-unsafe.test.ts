@@ -1,8 +1,9 @@
 // The defaults of daemons: the unsafe ones are replaced or removed, and a running cluster can keep them.
 import { describe, expect, test } from "vitest";
+import { noSettings } from "../../../../../src/compiler/settings/settings.ts";
 import { messageOf } from "../../../../../src/compiler/diagnostics/describe.ts";
 import { applyEdits } from "../../../../../src/compiler/diagnostics/fixes.ts";
-import { analysisOf, diagnosticsOf, settingsWith } from "../../../../helpers/analyze.ts";
+import { analysisOf, diagnosticsOf } from "../../../../helpers/analyze.ts";
 import { importAgain } from "../../../../helpers/import-again.ts";
 
 const cluster = (framework: string): string => `cluster c { os = centos7  versions { mesos = 1.11.0 } }
@@ -48,8 +49,7 @@ describe("an option without a safe default", () => {
     ["mesos-dns on m1", /resolvers += .*8\.8\.8\.8/],
     ['m3s on m1 { MESOS_MASTER = "10.0.0.1:5050" }', /K3S_TOKEN += unset/],
   ])("is written by import for %s", async (framework, setting) => {
-    const { severities, ...rest } = settingsWith();
-    const settings = { ...rest, severities: new Map([...severities, ["default-unsafe", "off"] as const]) };
+    const settings = { ...noSettings, severities: new Map([["default-unsafe", "off"] as const]) };
     const { checked } = analysisOf(cluster(framework), { settings });
     const { text = "", comparison } = checked === undefined ? {} : await importAgain(checked);
     expect(text).toMatch(setting);
@@ -59,7 +59,7 @@ describe("an option without a safe default", () => {
 });
 
 describe("the user of a framework's tasks", () => {
-  const strict = { settings: settingsWith("os-assumed") };
+  const strict = { unstated: ["default-unsafe"] };
   const missingIn = (source: string) =>
     diagnosticsOf(source, strict).filter(({ code }) => code.code === "default-unsafe");
 

@@ -1,7 +1,7 @@
 // Effects of Mesos master options on other services, and options without effect. Based on the Mesos sources.
 import { expect, test } from "vitest";
 import { describe as inWords } from "../../../../../src/compiler/diagnostics/describe.ts";
-import { diagnosticsOf } from "../../../../helpers/analyze.ts";
+import { specificDiagnosticsOf } from "../../../../helpers/analyze.ts";
 import { planBetween, stepsBetween } from "../../../../helpers/plan.ts";
 
 const cluster = (settings: string, mesos = "1.11.0", more = ""): string => `cluster c {
@@ -15,7 +15,7 @@ agents on a*
 ${more}`;
 
 const found = (text: string): string[] =>
-  diagnosticsOf(text).map((each) => `${each.code.code}: ${inWords(each).message}`);
+  specificDiagnosticsOf(text).map((each) => `${each.code.code}: ${inWords(each).message}`);
 
 const any = 'principals: { type: "ANY" }';
 const frameworks = `register_frameworks: [{ ${any}, roles: { type: "ANY" } }]`;

@@ -1,7 +1,7 @@
 // Settings that make Mesos exit at startup or have no effect. From its sources; most were also tested with 1.11.0.
 import { expect, test } from "vitest";
 import { describe as inWords } from "../../../../../src/compiler/diagnostics/describe.ts";
-import { diagnosticsOf } from "../../../../helpers/analyze.ts";
+import { specificDiagnosticsOf } from "../../../../helpers/analyze.ts";
 
 function found(role: string, settings: string, os = "debian10", mesos = "1.11.0") {
   const text = `cluster c { os = ${os}  versions { mesos = ${mesos} } }
@@ -11,7 +11,7 @@ ensemble main on m[1..3]
 masters on m[1..3] { ${role === "masters" ? settings : ""} }
 agents on a[1..20] { ${role === "agents" ? settings : ""} }
 `;
-  return diagnosticsOf(text).map((each) => `${each.code.code}: ${inWords(each).message}`);
+  return specificDiagnosticsOf(text).map((each) => `${each.code.code}: ${inWords(each).message}`);
 }
 
 test.each([

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { describe as inWords } from "../../../../../src/compiler/diagnostics/describe.ts";
 import { mesosc } from "../../../../helpers/cli.ts";
-import { diagnosticsOf } from "../../../../helpers/analyze.ts";
+import { specificDiagnosticsOf } from "../../../../helpers/analyze.ts";
 import { planBetween, stepsBetween } from "../../../../helpers/plan.ts";
 
 const ensemble = (
@@ -79,14 +79,16 @@ test.each([
   ["3.8.4", "nio.numSelectorThreads = 0", "must be between 1 and"],
   ["3.8.4", "znode.container.checkIntervalMs = 0", "must be between 1ms and"],
 ])("%s with %s: %s", (release, settings, message?: string) => {
-  const effects = diagnosticsOf(ensemble(release, settings)).filter(({ code }) => code.code !== "default-recommended");
+  const effects = specificDiagnosticsOf(ensemble(release, settings)).filter(
+    ({ code }) => code.code !== "default-recommended",
+  );
   const messages = effects.map((diagnostic) => inWords(diagnostic).message);
   expect(messages).toEqual(message === undefined ? [] : [expect.stringContaining(message)]);
 });
 
 test("with two groups, both are required for a quorum", () => {
   const text = `cluster c\nnode m[1..6] at 10.0.0.[1..6]\nensemble main on m* { group.1 = "1:2:3"  group.2 = "4:5:6" }\n`;
-  expect(diagnosticsOf(text).map((diagnostic) => inWords(diagnostic).message)).toEqual([
+  expect(specificDiagnosticsOf(text).map((diagnostic) => inWords(diagnostic).message)).toEqual([
     "ensemble main requires a majority in both of its groups",
   ]);
 });
@@ -186,6 +188,6 @@ node m[1..3] at 10.0.0.[1..3]
 ensemble main on m*
 masters on m*
 `;
-  const messages = diagnosticsOf(text).map((diagnostic) => inWords(diagnostic).message);
+  const messages = specificDiagnosticsOf(text).map((diagnostic) => inWords(diagnostic).message);
   expect(messages).toContainEqual(expect.stringContaining("Mesos master 1.11.0 is incompatible with ZooKeeper 3.9.1"));
 });

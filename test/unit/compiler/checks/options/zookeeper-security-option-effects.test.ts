@@ -1,7 +1,7 @@
 // Effects of ZooKeeper's authentication, TLS, monitoring and admin server options, in combination and by version.
 import { expect, test } from "vitest";
 import { describe } from "../../../../../src/compiler/diagnostics/describe.ts";
-import { diagnosticsOf } from "../../../../helpers/analyze.ts";
+import { specificDiagnosticsOf } from "../../../../helpers/analyze.ts";
 import { planBetween } from "../../../../helpers/plan.ts";
 
 const clusterWith = (release: string, settings: string): string =>
@@ -11,7 +11,7 @@ ensemble main on m[1..3] { ${settings} }
 `;
 
 function messagesFor(release: string, settings: string): readonly string[] {
-  return diagnosticsOf(clusterWith(release, settings))
+  return specificDiagnosticsOf(clusterWith(release, settings))
     .filter(({ code }) => code.code !== "secret-in-source" && code.code !== "reconfig-enabled")
     .map((diagnostic) => describe(diagnostic).message);
 }

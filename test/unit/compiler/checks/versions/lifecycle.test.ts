@@ -1,12 +1,11 @@
 // End of life and critical advisories, also of versions that are only assumed.
 import { expect, test } from "vitest";
 import { describe } from "../../../../../src/compiler/diagnostics/describe.ts";
-import { noSettings } from "../../../../../src/compiler/settings/settings.ts";
 import { linkedBuiltinTargets } from "../../../../../src/compiler/workspace/workspace.ts";
 import { diagnosticsOf } from "../../../../helpers/analyze.ts";
 import { mesosc } from "../../../../helpers/cli.ts";
 import { temporaryFolder } from "../../../../helpers/folder.ts";
-import { withoutStatements } from "../../../../helpers/test-run.ts";
+import { noSettings, type Settings } from "../../../../../src/compiler/settings/settings.ts";
 
 const releases = linkedBuiltinTargets().daemons.get("zookeeper")?.releases ?? [];
 const newest38 = releases.findLast((version) => version.startsWith("3.8.")) ?? "";
@@ -15,8 +14,11 @@ function ensemble(settings: string, os = "debian12"): string {
   return `cluster c { os = ${os} }\nnode z[1..3] at 10.0.0.[1..3]\nensemble main on z* { user = zk  ${settings} }\n`;
 }
 
+/** Some advice is only for a version that the file doesn't name, which requires this setting. */
+const settings: Settings = { ...noSettings, severities: new Map([["version-unpinned", "off"]]) };
+
 function findings(source: string): readonly string[] {
-  return diagnosticsOf(source, { settings: { ...noSettings, severities: withoutStatements } })
+  return diagnosticsOf(source, { settings, unstated: ["version-unpinned"] })
     .filter(({ code }) => code.code.startsWith("version-") && code.severity === "information")
     .map((each) => `${describe(each).message} | ${describe(each).help ?? ""}`);
 }

@@ -8,15 +8,17 @@ import { applyFix } from "../../../../../src/compiler/diagnostics/fixes.ts";
 import { generate } from "../../../../../src/compiler/generate/generate.ts";
 import { printSnapshot } from "../../../../../src/compiler/emit/snapshot.ts";
 import { isError } from "../../../../../src/compiler/reporting.ts";
-import { analysisOf, diagnosticsOf, settingsWith } from "../../../../helpers/analyze.ts";
+import { analysisOf, diagnosticsOf } from "../../../../helpers/analyze.ts";
 import { backupArchive } from "../../../../helpers/backup-archive.ts";
 import { mesosc } from "../../../../helpers/cli.ts";
 import { testMessages } from "../../../../helpers/findings.ts";
 import { strictFolder } from "../../../../helpers/folder.ts";
 import { followHelp } from "../../../../helpers/follow-help.ts";
 import { openTexts } from "../../../surfaces/lsp/in-memory.ts";
+import { analyze } from "../../../../../src/compiler/analysis.ts";
+import { statementCodes } from "../../../../helpers/statements.ts";
 
-const strict = { settings: settingsWith("os-assumed", "release-unpackaged", "version-unpinned") };
+const strict = { unstated: ["os-assumed", "release-unpackaged", "version-unpinned"] };
 
 const servers = (cluster: string, block = ""): string =>
   `cluster c ${cluster}\nnode z[1..3] at 10.0.0.[1..3]\nensemble main on z* ${block}\n`;
@@ -62,8 +64,13 @@ test("a version that the package overrides isn't reported as missing", () => {
   expect(errors.map(describe)).toMatchObject([{ code: "release-unpackaged" }]);
 });
 
-function filesOf(source: string, given = {}): string {
-  return printSnapshot(generate(analysisOf(source, given).checked ?? expect.unreachable(source)));
+/** These errors have no fix that keeps the files. */
+const otherAssumptions = ["firewall-missing", "sync-undecided"];
+const asWritten = { unstated: statementCodes.filter((code) => code !== "default-unsafe") };
+
+function filesOf(source: string, acceptsAssumptions: boolean | readonly string[]): string {
+  const { checked } = analyze({ ...analysisOf(source, asWritten).input, acceptsAssumptions });
+  return printSnapshot(generate(checked ?? expect.unreachable(source)));
 }
 
 test.each([
@@ -76,12 +83,14 @@ test.each([
 ])("the fixes keep the files of a deployed cluster, and aren't safe: %s", (source) => {
   let fixed = source;
   for (let pass = 0; pass < 8; pass++) {
-    const fix = diagnosticsOf(fixed, strict).find(({ code }) => code.isAssumption === true)?.fix;
+    const fix = diagnosticsOf(fixed, asWritten).find(
+      ({ code }) => code.isAssumption && !otherAssumptions.includes(code.code),
+    )?.fix;
     expect(fix?.safe).toBeUndefined();
     if (fix !== undefined) [fixed = ""] = applyFix(fix).values();
   }
   expect(fixed).not.toBe(source);
-  expect(filesOf(fixed, strict)).toBe(filesOf(source));
+  expect(filesOf(fixed, otherAssumptions)).toBe(filesOf(source, true));
 });
 
 const unstated = servers(
@@ -137,7 +146,7 @@ test("the commit that adds the statements gets a plan, which compares the files"
 });
 
 test("the editor shows the errors, and still has a cluster from which it can generate files", () => {
-  const session = openTexts(unstated, { isStrict: true });
+  const session = openTexts(unstated);
   const { checked, cluster, diagnostics = [] } = session.analyzedFile(session.uri())?.analysis ?? {};
   expect(diagnostics.filter(isError).map(({ code }) => code.code)).toEqual(["os-assumed", "version-unpinned"]);
   expect(checked).toBeDefined();

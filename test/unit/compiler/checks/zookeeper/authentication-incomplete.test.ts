@@ -1,7 +1,7 @@
 // The ports that an ensemble with authentication leaves open: authentication-incomplete, and the exemption from firewall-missing.
 import { describe, expect, test } from "vitest";
 import { describe as describeDiagnostic } from "../../../../../src/compiler/diagnostics/describe.ts";
-import { analysisOf, diagnosticsOf, settingsWith } from "../../../../helpers/analyze.ts";
+import { analysisOf, diagnosticsOf } from "../../../../helpers/analyze.ts";
 import { importAgain } from "../../../../helpers/import-again.ts";
 
 const code = "authentication-incomplete";
@@ -22,7 +22,7 @@ const cluster = (settings: string, firewall = "firewall = none", nodes = "z[1..3
 
 /** The findings of one code, in a file without other errors. */
 function found(source: string, wanted = code) {
-  const all = diagnosticsOf(source, { settings: settingsWith(wanted), withoutSecrets: true }).map(describeDiagnostic);
+  const all = diagnosticsOf(source, { unstated: [wanted], withoutSecrets: true }).map(describeDiagnostic);
   expect(all.filter((each) => each.severity === "error" && each.code !== wanted)).toEqual([]);
   return all.filter((each) => each.code === wanted);
 }

@@ -1,12 +1,12 @@
 // The number of voters with groups, weights, an oracle and external ensembles.
 import { expect, test } from "vitest";
 import { describe as inWords } from "../../../../../src/compiler/diagnostics/describe.ts";
-import { diagnosticsOf } from "../../../../helpers/analyze.ts";
+import { specificDiagnosticsOf } from "../../../../helpers/analyze.ts";
 import { problemsIn, zooCfg } from "../../../../helpers/daemon-files.ts";
 
 function found(count: number, settings: string): readonly string[] {
   const source = `cluster c\nnode z[1..${count}] at 10.0.0.[1..${count}]\nensemble main on z* { ${settings} }\n`;
-  return diagnosticsOf(source).map(({ code }) => code.code);
+  return specificDiagnosticsOf(source).map(({ code }) => code.code);
 }
 
 test.each([
@@ -43,7 +43,7 @@ test.each([
 });
 
 test("an external ensemble with four servers gets a notice, because one may be an observer", () => {
-  const diagnostics = diagnosticsOf('cluster c\nensemble hq { servers = ["a:1", "b:1", "c:1", "d:1"] }\n');
+  const diagnostics = specificDiagnosticsOf('cluster c\nensemble hq { servers = ["a:1", "b:1", "c:1", "d:1"] }\n');
   expect(diagnostics.map(({ code }) => `${code.severity} ${code.code}`)).toContain("information ensemble-even");
 });
 
@@ -62,7 +62,7 @@ test.each([
 ])("%i servers with %s are rejected, and the secret isn't shown", (count, settings, G) => {
   const source = `cluster c\nnode z[1..${count}] at 10.0.0.[1..${count}]\nensemble main on z* { ${settings} }\n`;
   for (const given of [{ environment: { G } }, { withoutSecrets: true }]) {
-    const problems = diagnosticsOf(source, given).map(inWords);
+    const problems = specificDiagnosticsOf(source, given).map(inWords);
     expect(problems.map(({ code }) => code).filter((code) => /^(?:ensemble|group)-/.test(code))).toEqual([
       "group-secret",
     ]);
@@ -73,7 +73,9 @@ test.each([
 test("a weight can't be a secret either", () => {
   const source =
     'cluster c\nnode z[1..3] at 10.0.0.[1..3]\nensemble main on z* { group.1 = "1:2:3"  weight.1 = secret("env:W") }';
-  expect(diagnosticsOf(source, { environment: { W: "1" } }).map(({ code }) => code.code)).toEqual(["wrong-type"]);
+  expect(specificDiagnosticsOf(source, { environment: { W: "1" } }).map(({ code }) => code.code)).toEqual([
+    "wrong-type",
+  ]);
 });
 
 test.each([
@@ -81,7 +83,7 @@ test.each([
   ['observers = z4  group.1 = "1:2:3:4"  weight.4 = 3', "its voters have too little of the weight"],
 ])("%s can never have a quorum", (settings, reason) => {
   const source = `cluster c\nnode z[1..4] at 10.0.0.[1..4]\nensemble main on z[1..3] { ${settings} }\n`;
-  const errors = diagnosticsOf(source)
+  const errors = specificDiagnosticsOf(source)
     .map(inWords)
     .filter(({ severity }) => severity === "error");
   expect(errors.map(({ message }) => message)).toEqual([`ensemble main can never have a quorum, because ${reason}`]);
@@ -90,7 +92,7 @@ test.each([
 test("the suggested voter doesn't get an ID from a gap, which may be a retired server's", () => {
   const source = "cluster c\nnode z[1..3] at 10.0.0.[1..3]\nensemble main on z[1..2] { ids = { z2: 7 } }\n";
   expect(
-    diagnosticsOf(source)
+    specificDiagnosticsOf(source)
       .map((each) => inWords(each).help)
       .join(),
   ).toContain("z3: 8");

@@ -1,6 +1,6 @@
 // JAAS files with which a ZooKeeper server doesn't start.
 import { expect, test } from "vitest";
-import { diagnosticsOf } from "../../../../helpers/analyze.ts";
+import { specificDiagnosticsOf } from "../../../../helpers/analyze.ts";
 
 const server = (more: string): string => `Server {
   org.apache.zookeeper.server.auth.DigestLoginModule required
@@ -50,5 +50,5 @@ ensemble main on m[1..3] {
   authProvider.sasl = org.apache.zookeeper.server.auth.SASLAuthenticationProvider
   java.security.auth.login.config = secret("file:jaas.conf")
 }`;
-  return diagnosticsOf(text, { otherFiles: { "jaas.conf": login } });
+  return specificDiagnosticsOf(text, { otherFiles: { "jaas.conf": login } });
 }

@@ -1,6 +1,6 @@
 // Members with the same server ID.
 import { expect, test } from "vitest";
-import { analysisOf } from "../../../../helpers/analyze.ts";
+import { specificAnalysisOf } from "../../../../helpers/analyze.ts";
 import { help, afterFix, messages, testMarks } from "../../../../helpers/findings.ts";
 
 const nodes = "cluster c\nnode zk[1..5] at 10.0.0.[1..5]\n";
@@ -45,7 +45,7 @@ test.each([
   ['ids = { zk3: 1023 }  jvm { options = ["-Dzookeeper.extendedTypesEnabled=true"] }', ["setting-fatal"]],
   ["ids = { zk3: -3 }", ["myid-range"]],
 ])("with `myid-range` allowed, %s has the errors %j", (settings, codes) => {
-  const { diagnostics, checked } = analysisOf(`cluster c { os = debian12 }
+  const { diagnostics, checked } = specificAnalysisOf(`cluster c { os = debian12 }
 node zk[1..3] at 10.0.0.[1..3]
 ensemble main on zk* { ${settings} }  # mesosc: allow myid-range the servers already have these IDs`);
   expect(diagnostics.map(({ code }) => code.code)).toEqual(codes);

@@ -10,7 +10,6 @@ import { printSnapshot } from "../../../../../src/compiler/emit/snapshot.ts";
 import { generate } from "../../../../../src/compiler/generate/generate.ts";
 import { analyze } from "../../../../../src/compiler/analysis.ts";
 import { isError } from "../../../../../src/compiler/reporting.ts";
-import { noSettings } from "../../../../../src/compiler/settings/settings.ts";
 import { fixFor } from "../../../../../src/surfaces/lsp/fixes/remedies.ts";
 import { analysisOf } from "../../../../helpers/analyze.ts";
 import { backupArchive } from "../../../../helpers/backup-archive.ts";
@@ -23,7 +22,7 @@ node z3 at 127.0.0.3 ${third}
 ensemble main on z* { ${block} }
 `;
 
-const analyzed = (source: string) => analysisOf(source, { settings: noSettings });
+const analyzed = (source: string) => analysisOf(source, { unstated: true });
 const codesOf = (source: string): readonly string[] => analyzed(source).diagnostics.map(({ code }) => code.code);
 const errorsOf = (source: string): readonly string[] =>
   analyzed(source)

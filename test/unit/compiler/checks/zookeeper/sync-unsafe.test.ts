@@ -1,13 +1,12 @@
 // The settings that prevent lost writes, and the notice for an ensemble without them.
 import { describe, expect, test } from "vitest";
-import { analysisOf, diagnosticsOf, settingsWith } from "../../../../helpers/analyze.ts";
+import { analysisOf, diagnosticsOf } from "../../../../helpers/analyze.ts";
 import { mesosc } from "../../../../helpers/cli.ts";
 import { basicSettings, checkFiles, composeFile, zooCfg, type Files } from "../../../../helpers/daemon-files.ts";
 import { afterFix, help, messages } from "../../../../helpers/findings.ts";
 import { temporaryFolder } from "../../../../helpers/folder.ts";
 
 const code = "sync-unsafe";
-const given = { settings: settingsWith(code) };
 const gap = "a gap in the leader's log";
 const lose = "lose acknowledged writes because of";
 const damage =
@@ -44,13 +43,15 @@ describe("a cluster file", () => {
     ...["3.8.5", "3.9.4", "3.10.0"].map((version) => [version, "-1 unset", undefined]),
   ])("for %s generates or assumes %s", (version = "", values, message) => {
     expect(workaroundsIn(ensemble(version))).toEqual([values, values, values]);
-    expect(messages(code, ensemble(version), given)).toEqual(message === undefined ? [] : [message]);
+    expect(messages(code, ensemble(version), { unstated: ["sync-undecided"] })).toEqual(
+      message === undefined ? [] : [message],
+    );
   });
 
   test.each(["3.5.5", "3.8.4", "3.9.2", "3.9.3"])(
     "for %s that forces snapshots gets a notice about their risk",
     (version) => {
-      expect(messages(code, ensemble(version, "  forceSnapshotSync = true\n"), given)).toEqual([
+      expect(messages(code, ensemble(version, "  forceSnapshotSync = true\n"))).toEqual([
         `with \`forceSnapshotSync = true\`, ZooKeeper ${version} can ${damage}`,
       ]);
     },
@@ -63,7 +64,7 @@ describe("a cluster file", () => {
 
   test("gives a standalone server the settings, but no notice", () => {
     expect(workaroundsIn(ensemble("3.8.4", "", "z1"))).toEqual(["-1 true"]);
-    expect(messages(code, ensemble("3.4.14", "", "z1"), given)).toEqual([]);
+    expect(messages(code, ensemble("3.4.14", "", "z1"))).toEqual([]);
   });
 
   test.each([
@@ -73,13 +74,13 @@ describe("a cluster file", () => {
     ["3.9.7", "forceSnapshotSync = true", undefined],
     ["3.9.7", "forceSnapshotSync = false", undefined],
   ])("for %s with `%s` is exposed to %s", (version, setting, defect) => {
-    expect(messages(code, ensemble(version, `  ${setting}\n`), given)).toEqual(
+    expect(messages(code, ensemble(version, `  ${setting}\n`))).toEqual(
       defect === undefined ? [] : [expect.stringMatching(new RegExp(`^without .* because of ${defect}$`))],
     );
   });
 
   test("gets a fix where the default is safe", () => {
-    expect(afterFix(code, ensemble("3.9.7", "  snapshotSizeFactor = 0.33\n"), given)).toBe(ensemble("3.9.7"));
+    expect(afterFix(code, ensemble("3.9.7", "  snapshotSizeFactor = 0.33\n"))).toBe(ensemble("3.9.7"));
   });
 
   test.each([
@@ -91,9 +92,9 @@ describe("a cluster file", () => {
     ["3.9.3", "forceSnapshotSync = false"],
   ])("for %s with `%s` is only advised to upgrade", (version, setting) => {
     const source = ensemble(version, `  ${setting}\n`);
-    expect(help(code, source, given)).toMatch(/^upgrade to 3\.9\.\d+ \([^)]*\)(?:, and remove `\w+`)*$/);
-    expect(messages(code, source, given)).toEqual([expect.not.stringContaining("without")]);
-    expect(diagnosticsOf(source, given).flatMap(({ fix }) => fix ?? [])).toEqual([]);
+    expect(help(code, source)).toMatch(/^upgrade to 3\.9\.\d+ \([^)]*\)(?:, and remove `\w+`)*$/);
+    expect(messages(code, source)).toEqual([expect.not.stringContaining("without")]);
+    expect(diagnosticsOf(source).flatMap(({ fix }) => fix ?? [])).toEqual([]);
   });
 });
 

@@ -1,12 +1,12 @@
 // The default user of ZooKeeper, and the servers that have none.
 import { expect, test } from "vitest";
 import { recordOf } from "../../../../../src/compiler/record/record-of.ts";
-import { analysisOf, settingsWith } from "../../../../helpers/analyze.ts";
+import { analysisOf } from "../../../../helpers/analyze.ts";
 
 /** The user of the server, and the errors. */
 function outcomeOf(settings: string): readonly (string | undefined)[] {
   const text = `cluster c { os = debian12 }\nnode z1 at 10.0.0.1\nensemble main on z1 { ${settings} }`;
-  const { cluster, diagnostics } = analysisOf(text, { settings: settingsWith("user-required") });
+  const { cluster, diagnostics } = analysisOf(text, { unstated: ["user-required"] });
   const errors = diagnostics.filter(({ code }) => code.severity === "error").map(({ code }) => code.code);
   return [cluster && recordOf(cluster).nodes[0]?.services[0]?.user, ...errors];
 }

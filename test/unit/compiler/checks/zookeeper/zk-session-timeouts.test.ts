@@ -1,5 +1,5 @@
 // Limits of session timeouts.
-import { diagnosticsOf } from "../../../../helpers/analyze.ts";
+import { specificDiagnosticsOf } from "../../../../helpers/analyze.ts";
 import { expect, test } from "vitest";
 import { messages, testMarks, testMessages } from "../../../../helpers/findings.ts";
 
@@ -39,7 +39,7 @@ test.each([
   ["3.8.4", "error"],
   ["3.4.14", "warning"],
 ])("a maximum below the default minimum in ZooKeeper %s is reported as %s", (version, severity) => {
-  const found = diagnosticsOf(`cluster c { os = debian12 }
+  const found = specificDiagnosticsOf(`cluster c { os = debian12 }
 node z[1..3] at 10.0.0.[1..3]
 ensemble main on z* { packaging = tarball  version = ${version}  maxSessionTimeout = 60ms }
 `);

@@ -1,13 +1,13 @@
 // ZooKeeper settings that prevent startup or have no effect, by version and packaging.
 import { expect, test } from "vitest";
-import { diagnosticsOf } from "../../../../helpers/analyze.ts";
+import { specificDiagnosticsOf } from "../../../../helpers/analyze.ts";
 
 function codesFor(release: string, packaging: string, settings: string): readonly string[] {
   const text = `cluster c { os = debian12  packaging = ${packaging}  versions { zookeeper = ${release} } }
 node m[1..3] at 10.0.0.[1..3]
 ensemble main on m[1..3] { ${settings} }
 `;
-  return diagnosticsOf(text).map(({ code }) => code.code);
+  return specificDiagnosticsOf(text).map(({ code }) => code.code);
 }
 
 const prometheus = "metricsProvider.className = org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider";
@@ -67,7 +67,7 @@ test.each([
 node m[1..3] at 10.0.0.[1..3]
 ensemble main on m[1..3] { ${tls}  ssl.enabledProtocols = [TLSv1.2, TLSv1.3]  ssl.sslProvider = OPENSSL }
 `;
-  expect(diagnosticsOf(text).map(({ code }) => code.code)).toEqual(codes);
+  expect(specificDiagnosticsOf(text).map(({ code }) => code.code)).toEqual(codes);
 });
 
 test.each([
@@ -78,5 +78,5 @@ test.each([
 node m[1..3] at 10.0.0.[1..3]
 ensemble main on m[1..3] { serverCnxnFactory = org.apache.zookeeper.server.NettyServerCnxnFactory }
 `;
-  expect(diagnosticsOf(text).map(({ code }) => code.code)).toEqual(isLacking ? ["setting-risky"] : []);
+  expect(specificDiagnosticsOf(text).map(({ code }) => code.code)).toEqual(isLacking ? ["setting-risky"] : []);
 });

@@ -1,6 +1,6 @@
 // Labels of nodes that nothing reads.
 import { expect, test } from "vitest";
-import { diagnosticsOf } from "../../../../helpers/analyze.ts";
+import { specificDiagnosticsOf } from "../../../../helpers/analyze.ts";
 import { afterFix, help, messages, testMarks } from "../../../../helpers/findings.ts";
 
 const cluster = (labels: string, settings = ""): string => `cluster c { os = debian12 }
@@ -36,7 +36,7 @@ ensemble main on z*`,
 const withLabel = (label: string, block = ""): string =>
   `cluster c { os = debian12 }\nnode a at 10.0.0.1 { ${label} }\nnode b at 10.0.0.2\nnode c at 10.0.0.3\nensemble main on a, b, c ${block}`;
 const codesWith = (label: string, block?: string): readonly string[] =>
-  diagnosticsOf(withLabel(label, block)).map(({ code }) => code.code);
+  specificDiagnosticsOf(withLabel(label, block)).map(({ code }) => code.code);
 
 test.each(["id", "ID", "sid", "node_id", "zoo_my_id", "zookeeper_myid", "zk_server_id"])(
   "the label %s gets a notice if it differs from the server's ID",

@@ -1,18 +1,18 @@
 // A comment marker inside an unquoted value is never silent, wherever the value stands.
 import { expect, test } from "vitest";
 import type { Diagnostic } from "../../../../../src/compiler/diagnostics/code.ts";
-import { applyFix } from "../../../../../src/compiler/diagnostics/fixes.ts";
 import { printText } from "../../../../../src/compiler/diagnostics/formats/text.ts";
 import { format } from "../../../../../src/formatter/format.ts";
-import { analysisOf, diagnosticsOf } from "../../../../helpers/analyze.ts";
+import { applyToOwnText, specificAnalysisOf, specificDiagnosticsOf } from "../../../../helpers/analyze.ts";
 import { mesosc } from "../../../../helpers/cli.ts";
 import { temporaryFolder } from "../../../../helpers/folder.ts";
 
-const head = "cluster c { os = debian12 }\nnode z[1..3] at 10.0.0.[1..3]\n";
+const head = "cluster c { os = ubuntu26.04  firewall = none }\nnode z[1..3] at 10.0.0.[1..3]\n";
 const inEnsemble = (settings: string) => `${head}ensemble main on z* {\n${settings}\n}\n`;
 const atTop = (line: string) => `${inEnsemble("")}${line}\n`;
 const cuts = (diagnostics: readonly Diagnostic[]) => diagnostics.filter(({ code }) => code.code === "comment-in-value");
-const fixedBy = (diagnostic: Diagnostic | undefined) => (diagnostic?.fix ? [...applyFix(diagnostic.fix).values()] : []);
+const fixedBy = (diagnostic: Diagnostic | undefined) =>
+  diagnostic?.fix ? [...applyToOwnText(diagnostic.fix).values()] : [];
 const formatted = (text: string) => {
   const result = format({ uri: "a", name: "a", text });
   return "text" in result ? result.text : undefined;
@@ -48,7 +48,7 @@ test.each(places)("a cut value gets a warning whose fix quotes all of it (%#)", 
   for (const value of values) {
     for (const rest of value.includes("/*") ? ["", "/* the end */\n"] : [""]) {
       const source = place.replace("VALUE", value) + rest;
-      const diagnostics = diagnosticsOf(source);
+      const diagnostics = specificDiagnosticsOf(source);
       const [warning] = cuts(diagnostics);
       const fixed = fixedBy(warning);
       expect(fixed, source).toEqual([place.replace("VALUE", `"${value}"`) + rest]);
@@ -57,7 +57,7 @@ test.each(places)("a cut value gets a warning whose fix quotes all of it (%#)", 
       const after = formatted(source);
       if (after === undefined) continue;
       expect(after, source).toContain(value);
-      expect(cuts(diagnosticsOf(after)), after).toHaveLength(1);
+      expect(cuts(specificDiagnosticsOf(after)), after).toHaveLength(1);
       expect(formatted(after), after).toBe(after);
     }
   }
@@ -69,7 +69,7 @@ test.each([
   ['users {\na = a#b"c\\d${e},f\n}', 'users {\na = "a#b\\"c\\\\d\\${e},f"\n}'],
   ["users {\na = a!#b\n}", 'users {\na = "a!#b"\n}'],
 ])("the fix for %j is %j", (before, after) => {
-  const [warning] = cuts(diagnosticsOf(inEnsemble(before)));
+  const [warning] = cuts(specificDiagnosticsOf(inEnsemble(before)));
   expect(fixedBy(warning)).toEqual([inEnsemble(after)]);
 });
 
@@ -86,16 +86,16 @@ test.each([
   "environment { A = http://host/a//b#c }",
   "on z1#note\n{ tickTime = 2000 }",
 ])("%j has no warning", (settings) => {
-  expect(diagnosticsOf(inEnsemble(settings))).toEqual([]);
+  expect(specificDiagnosticsOf(inEnsemble(settings))).toEqual([]);
 });
 
 test("a name can't be quoted, so its fix adds a space", () => {
-  const [warning] = cuts(diagnosticsOf(atTop("client app#2")));
+  const [warning] = cuts(specificDiagnosticsOf(atTop("client app#2")));
   expect(fixedBy(warning)).toEqual([atTop("client app #2")]);
 });
 
 test("neither the message nor the fix shows a password", () => {
-  const diagnostics = diagnosticsOf(inEnsemble("users {\na = hunter#two\n}"));
+  const diagnostics = specificDiagnosticsOf(inEnsemble("users {\na = hunter#two\n}"));
   const edits = diagnostics.flatMap(({ fix }) => fix?.edits.map(({ text }) => text) ?? []);
   expect(cuts(diagnostics)).toHaveLength(1);
   expect(printText(diagnostics) + edits.join()).not.toMatch(/hunter|two/);
@@ -108,7 +108,7 @@ test.each([
   ["/mnt/*", "/mnt/*", 0],
 ])("-D dir=%s is %s, with %d warnings", (dir, value, count) => {
   const source = `let dir = /data\n${inEnsemble("environment { A = $dir }")}`;
-  const { cluster, diagnostics } = analysisOf(source, { definitions: { dir } });
+  const { cluster, diagnostics } = specificAnalysisOf(source, { definitions: { dir } });
   expect(cluster?.roles[0]?.members[0]?.environment[0]?.text).toBe(value);
   expect(cuts(diagnostics)).toHaveLength(count);
 });

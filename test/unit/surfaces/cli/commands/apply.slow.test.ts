@@ -15,7 +15,7 @@ import { endEvent } from "../../../../../src/operations/rollout/executor.ts";
 import { TextDisplay } from "../../../../../src/operations/rollout/display.ts";
 import { backupArchive } from "../../../../helpers/backup-archive.ts";
 import { mesosc } from "../../../../helpers/cli.ts";
-import { temporaryFolder } from "../../../../helpers/folder.ts";
+import { temporaryFolder, writeCluster } from "../../../../helpers/folder.ts";
 
 const source = (settings = ""): string => `let os = debian12
 cluster c { os = $os }
@@ -69,7 +69,8 @@ function project(files: Readonly<Record<string, string | Uint8Array>> = {}) {
   const folder = temporaryFolder({ "c.mesos": source(), ...programs, "tmp/.keep": "", ...files });
   for (const name of Object.keys(programs)) chmodSync(join(folder, name), 0o755);
   const environment = { PATH: `${folder}/bin:${process.env["PATH"]}`, TMPDIR: "tmp", ANSIBLE_CONFIG: "ansible.cfg" };
-  const write = (name: string, text: string): void => writeFileSync(join(folder, name), text);
+  const write = (name: string, text: string): void =>
+    (name.endsWith(".mesos") ? writeCluster : writeFileSync)(join(folder, name), text);
   const read = (name: string): string => readFileSync(join(folder, name), "utf8");
 
   async function run(line: string, runs: readonly ExecutorEvent[][] = [review(), rollout], answers?: string[]) {

@@ -12,6 +12,7 @@ import {
   type Files,
 } from "../../../../helpers/daemon-files.ts";
 import { currentCluster, invalidCluster } from "../cluster-files.ts";
+import { stated } from "../../../../helpers/statements.ts";
 
 const even = zooCfg(["a", "b"]);
 
@@ -23,7 +24,7 @@ test.each(["zoo.cfg", "zookeeper.properties", "notes.txt", "zoo.mesos", "my ense
 );
 
 test.each(["zoo.cfg", "docker-compose.yml", "prod"])("a cluster file named %s stays one", async (name) => {
-  expect(await problemsIn({ [name]: invalidCluster }, [name])).toEqual([`error quorum-wrong ${name}:4`]);
+  expect(await problemsIn({ [name]: stated(invalidCluster) }, [name])).toEqual([`error quorum-wrong ${name}:4`]);
 });
 
 test("recognizes standard input", async () => {

@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { mesosc } from "../../../../helpers/cli.ts";
 import { contentsOf, temporaryFolder } from "../../../../helpers/folder.ts";
 
-const head = "cluster c { os = debian12 }\nnode z[1..3] at 10.0.0.[1..3]\n";
+const head = "cluster c { os = ubuntu26.04  firewall = none }\nnode z[1..3] at 10.0.0.[1..3]\n";
 const before = `${head}ensemble main on z* { initLimit = '10'; }\n`;
 const after = `${head}ensemble main on z* { initLimit = 10 }\n`;
 
@@ -79,7 +79,7 @@ test("standard input is printed, and no file is changed", async () => {
 const [oldName, newName] = ["slave_ping_timeout", "agent_ping_timeout"];
 
 function mesos(version: string, comment = ""): string {
-  const start = `let v = ${version}\ncluster c { os = centos7  versions { mesos = $v } }\nnode z[1..3] at 10.0.0.[1..3]\n`;
+  const start = `let v = ${version}\ncluster c { os = centos7  firewall = none  versions { mesos = $v  zookeeper = 3.9.7 } }\nnode z[1..3] at 10.0.0.[1..3]\n`;
   return `${start}ensemble main on z*\nmasters on z* {\n  ${oldName} = 20s${comment}\n}\n`;
 }
 

@@ -4,11 +4,11 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { chooseEarlierState } from "../../../../../src/compiler/checks/history.ts";
 import { createHistoryReader } from "../../../../../src/surfaces/cli/history-reader.ts";
-import { analysisOf } from "../../../../helpers/analyze.ts";
+import { specificAnalysisOf } from "../../../../helpers/analyze.ts";
 import { mesosc, type Outcome } from "../../../../helpers/cli.ts";
-import { temporaryFolder } from "../../../../helpers/folder.ts";
+import { temporaryFolder, writeCluster } from "../../../../helpers/folder.ts";
 
-const before = `cluster p { os = debian13 }
+const before = `cluster p { os = ubuntu26.04  firewall = none }
 node zk[1..3] at 10.0.0.[11..13]
 ensemble main on zk*
 `;
@@ -20,7 +20,7 @@ async function renumbered() {
   const path = (name: string): string => join(folder, "prod", name);
   const run = (...words: readonly string[]): Promise<Outcome> => mesosc(words, { folder });
   expect(await run("compile", "prod/c.mesos")).toMatchObject({ exitCode: 0 });
-  writeFileSync(path("c.mesos"), after);
+  writeCluster(path("c.mesos"), after);
   async function codes(...words: readonly string[]): Promise<readonly string[]> {
     const { results } = await run("check", "--format", "json", ...words);
     return (JSON.parse(results) as { diagnostics: { code: string }[] }).diagnostics.map(({ code }) => code);
@@ -52,9 +52,9 @@ test("standard input is compared with out/ in the working directory", async () =
 test("a comment allows the error, but the new IDs have to be stated, as they must after the next compile", async () => {
   const { codes, path } = await renumbered();
   const allowed = after.replace("zk*", "zk* # mesosc: allow myid-changed never deployed");
-  writeFileSync(path("c.mesos"), allowed);
+  writeCluster(path("c.mesos"), allowed);
   expect(await codes()).toEqual(["myid-positional"]);
-  writeFileSync(path("c.mesos"), allowed.replace("zk*", "zk* { ids = { zk2: 1, zk3: 2, zk4: 3 } }"));
+  writeCluster(path("c.mesos"), allowed.replace("zk*", "zk* { ids = { zk2: 1, zk3: 2, zk4: 3 } }"));
   expect(await codes()).toEqual([]);
 });
 
@@ -65,9 +65,9 @@ test("--as doesn't compare, because its versions aren't being deployed", async (
 
 test("a cluster ignores the output directory of its neighbor or its base, even with a damaged state file", async () => {
   const { codes, path } = await renumbered();
-  writeFileSync(path("other.mesos"), after.replace("cluster p", "cluster q"));
+  writeCluster(path("other.mesos"), after.replace("cluster p", "cluster q"));
   const staging = 'include "c.mesos"\namend cluster staging\namend node zk[2..4] at 10.1.0.[2..4]\n';
-  writeFileSync(path("staging.mesos"), staging);
+  writeCluster(path("staging.mesos"), staging);
   expect(await codes("prod/staging.mesos")).toEqual(["myid-positional"]);
   expect(await codes("prod/other.mesos")).toEqual(["myid-positional"]);
   writeFileSync(path("out.deployed"), "<<<<<<< HEAD\n");
@@ -78,7 +78,7 @@ test("an imported state, which names no cluster, belongs to the cluster with its
   const nodes = [{ name: "zk2", address: "10.0.0.12", os: undefined, services: [] }];
   const history = { owner: undefined, record: { cluster: undefined, nodes }, use: "guessed" as const };
   const chosenFor = (text: string) => {
-    const { cluster, targets } = analysisOf(text);
+    const { cluster, targets } = specificAnalysisOf(text);
     return cluster && chooseEarlierState([history], cluster, targets, false);
   };
   expect(chosenFor(after)).toBe(history);
@@ -103,7 +103,7 @@ test.each<[string, Damage]>([
   const { run, path } = await renumbered();
   damage(path);
   // These IDs differ from the compiled ones, which only a comparison could find.
-  writeFileSync(path("c.mesos"), after.replace("zk*", "zk* { ids = { zk2: 1, zk3: 2, zk4: 3 } }"));
+  writeCluster(path("c.mesos"), after.replace("zk*", "zk* { ids = { zk2: 1, zk3: 2, zk4: 3 } }"));
   const { exitCode, results } = await run("check", "--strict", "prod/c.mesos");
   expect(results).toContain("information[comparison-skipped]");
   expect(exitCode).toBe(0);
@@ -122,7 +122,7 @@ test("the directory is read again only after it has changed", async () => {
   const read = () => reader(folder, "prod/out", "prod/c.mesos");
   const first = await read();
   expect(await read()).toBe(first);
-  writeFileSync(path("c.mesos"), before.replace("zk*", "zk* { maxClientCnxns = 99 }"));
+  writeCluster(path("c.mesos"), before.replace("zk*", "zk* { maxClientCnxns = 99 }"));
   await run("compile", "prod/c.mesos");
   expect(await read()).not.toBe(first);
 });

@@ -48,7 +48,8 @@ test("several clusters are checked separately", async () => {
 
 test("globs are expanded, and included files are not checked as clusters", async () => {
   const folder = temporaryFolder({
-    "clusters/a.mesos": 'cluster a { os = debian12 }\ninclude "nodes.mesos"\nensemble main on m[1..3]\n',
+    "clusters/a.mesos":
+      'cluster a { os = ubuntu26.04  firewall = none }\ninclude "nodes.mesos"\nensemble main on m[1..3]\n',
     "clusters/nodes.mesos": "node m[1..3] at 10.0.0.[1..3]\n",
   });
   expect(await mesosc(["check", "clusters/*.mesos"], { folder })).toMatchObject({ exitCode: 0, results: "" });

@@ -8,7 +8,7 @@ import { sectionOptions } from "../../../../../src/compiler/link/values/language
 import { recordOf } from "../../../../../src/compiler/record/record-of.ts";
 import { analysisOf } from "../../../../helpers/analyze.ts";
 import { mesosc } from "../../../../helpers/cli.ts";
-import { contentsOf, temporaryFolder } from "../../../../helpers/folder.ts";
+import { contentsOf, temporaryFolder, writeCluster } from "../../../../helpers/folder.ts";
 import { lacks } from "../../../../helpers/needs.ts";
 import { serviceLines } from "../../../../../src/operations/state/lines.ts";
 
@@ -88,7 +88,7 @@ test("a plan doesn't show a hard-coded password", async () => {
     cluster(`service { ExecStartPost = ${command(password)} }\nenvironment { A = ${command(password)} }`);
   const folder = temporaryFolder({ "c.mesos": source("hunter2") });
   await mesosc(["compile"], { folder });
-  writeFileSync(join(folder, "c.mesos"), source("hunter3"));
+  writeCluster(join(folder, "c.mesos"), source("hunter3"));
   for (const format of ["text", "markdown", "json"]) {
     const { results } = await mesosc(["plan", "--format", format], { folder });
     expect(results).toContain("EXECSTARTPOST");
@@ -145,9 +145,9 @@ ensemble main on z* { users { app = secret("env:PW") } }`;
     const copy = clone(folder);
     const check = () => mesosc(["compile", "--check"], { folder: copy, environment });
     expect(await check()).toMatchObject({ exitCode: 0, messages: expect.stringContaining("Not compared") });
-    writeFileSync(join(copy, "c.mesos"), many.replace("users", "tickTime = 3s  users"));
+    writeCluster(join(copy, "c.mesos"), many.replace("users", "tickTime = 3s  users"));
     expect((await check()).exitCode).toBe(1);
-    writeFileSync(join(copy, "c.mesos"), many);
+    writeCluster(join(copy, "c.mesos"), many);
     writeFileSync(join(copy, "out/z1/.services/records"), "edited\n");
     expect(await check()).toMatchObject({ exitCode: 1, results: expect.stringContaining("-edited") });
   });
@@ -170,7 +170,7 @@ ensemble main on z* { users { app = secret("env:PW") } }`;
     await mesosc(["compile", "--format", "ansible"], { folder });
     const copy = clone(folder);
     expect((await mesosc(["compile", "--check"], { folder: copy })).exitCode).toBe(0);
-    writeFileSync(join(copy, "c.mesos"), cluster("tickTime = 3s"));
+    writeCluster(join(copy, "c.mesos"), cluster("tickTime = 3s"));
     expect((await mesosc(["compile", "--check"], { folder: copy })).exitCode).toBe(1);
   });
 

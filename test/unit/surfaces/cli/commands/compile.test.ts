@@ -1,7 +1,7 @@
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { temporaryFolder } from "../../../../helpers/folder.ts";
+import { temporaryFolder, writeCluster } from "../../../../helpers/folder.ts";
 import { mesosc } from "../../../../helpers/cli.ts";
 import { currentCluster, invalidCluster, validCluster, clusterWithWarning } from "../cluster-files.ts";
 
@@ -44,7 +44,7 @@ test("--check writes nothing and exits with 1 if anything would change", async (
   expect(existsSync(join(folder, "out"))).toBe(false);
   await mesosc(compile, { folder });
   expect(await mesosc([...compile, "--check"], { folder })).toMatchObject({ exitCode: 0, results: "" });
-  writeFileSync(
+  writeCluster(
     join(folder, "c.mesos"),
     validCluster.replace("masters on m[1..3]", "masters on m[1..3] { offer_timeout = 2min }"),
   );
@@ -76,7 +76,7 @@ test("a directory with unrelated files is rejected without --force", async () =>
 test("a changed member ID is detected from the manifest in the output directory", async () => {
   const folder = temporaryFolder({ "c.mesos": validCluster });
   await mesosc(compile, { folder });
-  writeFileSync(
+  writeCluster(
     join(folder, "c.mesos"),
     validCluster.replace("ensemble main on m[1..3]", "ensemble main on m3, m2, m1"),
   );
@@ -89,7 +89,7 @@ test("a change that running services would reject is written only once a comment
   const agents = "node a1 at 10.0.1.1\nagents on a1";
   const folder = temporaryFolder({ "c.mesos": `${validCluster}${agents}\n` });
   await mesosc(compile, { folder });
-  writeFileSync(join(folder, "c.mesos"), `${validCluster}${agents} { port = 5052 }\n`);
+  writeCluster(join(folder, "c.mesos"), `${validCluster}${agents} { port = 5052 }\n`);
   for (const check of [["--check"], []]) {
     const { exitCode, messages } = await mesosc([...compile, ...check], { folder });
     expect(exitCode).toBe(1);
@@ -97,7 +97,7 @@ test("a change that running services would reject is written only once a comment
   }
   expect((await mesosc([...compile, "--check"], { folder })).results).toContain("5052");
   const allowed = `${validCluster}${agents} { port = 5052 } # mesosc: allow identity-changed drained\n`;
-  writeFileSync(join(folder, "c.mesos"), allowed);
+  writeCluster(join(folder, "c.mesos"), allowed);
   expect(await mesosc(compile, { folder })).toMatchObject({ exitCode: 0 });
 });
 

@@ -4,9 +4,9 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { compile } from "../../../../../src/surfaces/library/api.ts";
 import { mesosc, type Outcome } from "../../../../helpers/cli.ts";
-import { temporaryFolder } from "../../../../helpers/folder.ts";
+import { temporaryFolder, writeCluster } from "../../../../helpers/folder.ts";
 
-const prod = "cluster prod { os = debian13 }\nnode z[1..3] at 10.0.0.[1..3]\nensemble main on z*\n";
+const prod = "cluster prod { os = ubuntu26.04  firewall = none }\nnode z[1..3] at 10.0.0.[1..3]\nensemble main on z*\n";
 const moved = prod.replace("z*", '$& { dataDir = "/data/zk" }');
 const renumbered = prod.replace("z*", "z3, z2, z1");
 const elsewhere = (source: string): string => source.replace("10.0.0", "10.1.0");
@@ -17,7 +17,7 @@ const lastCompile = "compared with the last compile (out/), which may not be dep
 async function edited(before: string, after: string, flags = "") {
   const folder = temporaryFolder({ "c.mesos": before });
   const run = (line: string): Promise<Outcome> => mesosc(line.trim().split(" "), { folder });
-  const write = (source: string): void => writeFileSync(join(folder, "c.mesos"), source);
+  const write = (source: string): void => writeCluster(join(folder, "c.mesos"), source);
   expect(await run(`compile ${flags}`)).toMatchObject({ exitCode: 0 });
   write(after);
   return { folder, run, write };
@@ -92,7 +92,7 @@ test("a first snapshot doesn't record a change that the last compile blocks", as
 
 test("the snapshot applies if the output directory belongs to a neighbor", async () => {
   const { folder, run } = await edited(prod, renumbered, "--format snapshot -o c.snap");
-  writeFileSync(join(folder, "other.mesos"), renamed(elsewhere(prod)));
+  writeCluster(join(folder, "other.mesos"), renamed(elsewhere(prod)));
   expect(await run("compile other.mesos")).toMatchObject({ exitCode: 0 });
   expect((await run("check c.mesos")).results).toContain("compared with the snapshot (c.snap)");
 });

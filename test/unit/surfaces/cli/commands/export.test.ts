@@ -8,11 +8,12 @@ import { mesosc } from "../../../../helpers/cli.ts";
 import { goldenCaseInputs } from "../../../../helpers/corpus.ts";
 import { temporaryFolder } from "../../../../helpers/folder.ts";
 
-const input = `cluster c { os = debian13 }
+const input = `cluster c { os = debian13  firewall = none  versions { mesos = 1.11.0 } }
 let password = secret("env:PASSWORD")
 node m[1..3] at 10.0.0.[1..3]
 node a1 at 10.0.1.1 { rack = r1 }
 ensemble main on m* {
+  forceSnapshotSync = true
   tls = true
   initLimit = 30s
   preAllocSize = 32MB

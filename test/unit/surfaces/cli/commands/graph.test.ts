@@ -6,7 +6,7 @@ import { temporaryFolder } from "../../../../helpers/folder.ts";
 import { mesosc } from "../../../../helpers/cli.ts";
 
 const cluster =
-  "cluster c { versions { mesos = 1.11.0-0.9.0 } }\nnode m[1..3] at 10.0.0.[1..3]\nensemble main on m[1..3]\nmasters on m[1..3]\n";
+  "cluster c { os = ubuntu26.04  firewall = none  versions { mesos = 1.11.0-0.9.0 } }\nnode m[1..3] at 10.0.0.[1..3]\nensemble main on m[1..3]\nmasters on m[1..3]\n";
 
 test.each([
   ["c.svg", /^<svg [^]*<\/svg>\n$/],

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { Ajv } from "ajv";
 import { describe, expect, test } from "vitest";
 import schema from "../../../../../src/operations/plan/plan.schema.generated.json" with { type: "json" };
-import { temporaryFolder } from "../../../../helpers/folder.ts";
+import { temporaryFolder, writeCluster } from "../../../../helpers/folder.ts";
 import { mesosc } from "../../../../helpers/cli.ts";
 import { lacks } from "../../../../helpers/needs.ts";
 
@@ -21,7 +21,7 @@ agents on s[1..9] { ${more} }
 async function planned(before: string, after: string, ...flags: readonly string[]): Promise<string> {
   const folder = temporaryFolder({ "c.mesos": before });
   await mesosc(["compile", "c.mesos", "-o", "out"], { folder });
-  writeFileSync(join(folder, "c.mesos"), after);
+  writeCluster(join(folder, "c.mesos"), after);
   const { results, messages } = await mesosc(["plan", "c.mesos", "--from", "out", ...flags], { folder });
   return results === "" ? messages : results;
 }
@@ -291,7 +291,7 @@ test("--check exits with 1 if there are changes", async () => {
   await mesosc(["compile", "c.mesos", "-o", "out"], { folder });
   const check = ["plan", "c.mesos", "--from", "out", "--check"];
   expect((await mesosc(check, { folder })).exitCode).toBe(0);
-  writeFileSync(join(folder, "c.mesos"), cluster("m[1..3]", undefined, "gc_delay = 2d"));
+  writeCluster(join(folder, "c.mesos"), cluster("m[1..3]", undefined, "gc_delay = 2d"));
   expect((await mesosc(check, { folder })).exitCode).toBe(1);
 });
 
@@ -355,7 +355,7 @@ describe.skipIf(lacks("git"))("--since", () => {
     git(folder, "init", "--quiet");
     git(folder, "add", ".");
     git(folder, "commit", "--quiet", "--message", "before");
-    writeFileSync(join(folder, "c.mesos"), text.replace("agents on s[1..9] {", "agents on s[1..9] { gc_delay = 2d "));
+    writeCluster(join(folder, "c.mesos"), text.replace("agents on s[1..9] {", "agents on s[1..9] { gc_delay = 2d "));
     const { results } = await mesosc(["plan", "c.mesos", "--since", "HEAD"], { folder });
     expect(results).toMatch(/^s\[1\.\.9\] +mesos-slave +gc_delay 1weeks → 2days/m);
   });
@@ -375,7 +375,7 @@ describe.skipIf(lacks("git"))("--since", () => {
     git(folder, "commit", "--quiet", "--message", "before");
     writeFileSync(join(folder, "pw"), "p s3cret\n");
     rmSync(join(folder, "more.mesos"));
-    writeFileSync(
+    writeCluster(
       join(folder, "c.mesos"),
       text.replace(/.*\n/, "").replace("agents on", "framework marathon on m[1..2] { mesos_user = root }\nagents on"),
     );
@@ -398,7 +398,7 @@ describe.skipIf(lacks("git"))("--since", () => {
     'environment { A = file("../token.pem") } }',
     'environment { A = json("../token.crt#/a") } }',
   ])("a comment omits the details while a change starts to read outside the repository: %s", async (rest) => {
-    const start = "cluster c { os = debian12 }\nnode z1 at 10.0.0.1\nensemble main on z1 { ";
+    const start = "cluster c { os = debian12  firewall = none }\nnode z1 at 10.0.0.1\nensemble main on z1 { ";
     const outside = { token: "hunter2", "token.json": '{ "a": "hunter2" }', "token.mesos": 'let a = "hunter2"' };
     const misnamed = { "token.pem": outside.token, "token.crt": outside["token.json"] };
     const folder = join(temporaryFolder({ ...outside, ...misnamed, "repo/c.mesos": `${start}}` }), "repo");
@@ -409,27 +409,27 @@ describe.skipIf(lacks("git"))("--since", () => {
     git(folder, "commit", "--quiet", "--message", "before");
     symlinkSync("../token", join(folder, "link"));
     writeFileSync(join(folder, ".git/token"), "hunter2");
-    writeFileSync(join(folder, "c.mesos"), start + rest);
+    writeCluster(join(folder, "c.mesos"), start + rest);
     expect(await comment()).toMatch(/^1 restart\n\nThe details are omitted, because this change reads `\S+token/);
     expect(await comment()).not.toContain("hunter2");
     // The copy of a revision has no files outside the repository to include.
     if (rest.includes("include")) return;
     git(folder, "commit", "--quiet", "--all", "--message", "reviewed");
-    writeFileSync(join(folder, "c.mesos"), `${start}tickTime = 3000  ${rest}`);
+    writeCluster(join(folder, "c.mesos"), `${start}tickTime = 3000  ${rest}`);
     expect(await comment()).toContain("3000");
   });
 
   test.each(['secret("file:../token")', 'file("../ca")', 'file("../key")'])(
     "a comment keeps the details if an outside file is a secret or a certificate: %s",
     async (value) => {
-      const start = "cluster c { os = debian12 }\nnode z1 at 10.0.0.1\nensemble main on z1 { ";
+      const start = "cluster c { os = debian12  firewall = none }\nnode z1 at 10.0.0.1\nensemble main on z1 { ";
       const pem = (kind: string, body: string): string => `-----BEGIN ${kind}-----\n${body}\n-----END ${kind}-----\n`;
       const outside = { token: "hunter2", ca: pem("CERTIFICATE", "AAAA"), key: pem("PRIVATE KEY", "hunter2") };
       const folder = join(temporaryFolder({ ...outside, "repo/c.mesos": `${start}}` }), "repo");
       git(folder, "init", "--quiet");
       git(folder, "add", ".");
       git(folder, "commit", "--quiet", "--message", "before");
-      writeFileSync(join(folder, "c.mesos"), `${start}tickTime = 3000  environment { A = ${value} } }`);
+      writeCluster(join(folder, "c.mesos"), `${start}tickTime = 3000  environment { A = ${value} } }`);
       const { results } = await mesosc(["plan", "--since", "HEAD", "--format", "markdown"], { folder });
       expect(results).toContain("3000");
       expect(results).not.toContain("hunter2");
@@ -520,7 +520,7 @@ test("the plan states whether it compares with the last compile or the deployed 
 test("the error for a renamed cluster doesn't mention a flag that wasn't used", async () => {
   const folder = temporaryFolder({ "c.mesos": cluster("m[1..3]") });
   await mesosc(["compile", "c.mesos", "-o", "out"], { folder });
-  writeFileSync(join(folder, "c.mesos"), cluster("m[1..3]").replace("cluster c", "cluster d"));
+  writeCluster(join(folder, "c.mesos"), cluster("m[1..3]").replace("cluster c", "cluster d"));
   expect((await mesosc(["plan"], { folder })).messages).toContain("mesosc: out/ belongs to cluster c, not d\n");
 });
 
@@ -531,7 +531,7 @@ test("a version that import couldn't detect is recorded with --installed, and th
   await run("import", "nodes", "-o", "imported.mesos");
   const copy = join(folder, "out.deployed");
   writeFileSync(copy, readFileSync(copy, "utf8").replaceAll('"release":"1.8.0",', ""));
-  writeFileSync(join(folder, "c.mesos"), cluster("m[1..3]").replace("1.8.0", "1.9.0"));
+  writeCluster(join(folder, "c.mesos"), cluster("m[1..3]").replace("1.8.0", "1.9.0"));
   const compile = ["compile", "c.mesos", "-o", "out", "--format", "ansible"];
   expect((await run("plan", "c.mesos")).messages).toContain("mesosc plan --installed mesos=VERSION\n");
   expect((await run(...compile)).messages).toContain("warning: the installed versions of mesos-master");
@@ -554,7 +554,7 @@ masters on m1 { zk = main  whitelist = file("agents.txt") }
 `;
   const folder = temporaryFolder({ "c.mesos": source("s3cret1"), "agents.txt": "a1\n" });
   await mesosc(["compile", "c.mesos", "-o", "out"], { folder });
-  writeFileSync(join(folder, "c.mesos"), source("s3cret2"));
+  writeCluster(join(folder, "c.mesos"), source("s3cret2"));
   writeFileSync(join(folder, "agents.txt"), "a2\n");
   const { results } = await mesosc(["plan", "c.mesos", "--from", "out", "--format", "json"], { folder });
   expect(JSON.parse(results)).toMatchObject({

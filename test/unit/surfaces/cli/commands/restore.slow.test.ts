@@ -1,11 +1,11 @@
 // `mesosc restore`, with scripts in place of `ansible-playbook` and `ssh`.
-import { chmodSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { chmodSync, existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { archiveForms, keptAs } from "../../../../helpers/archive-forms.ts";
 import { backupArchive, log, snapshot, type ArchiveSpec } from "../../../../helpers/backup-archive.ts";
-import { temporaryFolder } from "../../../../helpers/folder.ts";
+import { temporaryFolder, writeCluster } from "../../../../helpers/folder.ts";
 import { mesosc } from "../../../../helpers/cli.ts";
 
 /** The fake `ssh` runs the script locally, and connects to nothing. */
@@ -163,9 +163,9 @@ test("compiles the playbook, and passes on the SSH flags and the arguments after
 
 test("the flags override the inventory's connection variables", async () => {
   const { restore, folder } = project(backupArchive());
-  writeFileSync(
+  writeCluster(
     join(folder, "b.mesos"),
-    readFileSync(join(folder, "c.mesos"), "utf8").replace("}", "ssh { sudo = true  jump = a } }"),
+    readFileSync(join(folder, "c.mesos"), "utf8").replace("{", "{ ssh { sudo = true  jump = a } "),
   );
   await restore(["a.tar", "b.mesos", "--confirm", "main", "--no-sudo", "--ssh-option", "ProxyJump=b", "--", "-v"]);
   expect(readFileSync(join(folder, "arguments"), "utf8")).toContain(

@@ -6,7 +6,7 @@ import { mesosc } from "../../../../helpers/cli.ts";
 import { contentsOf, temporaryFolder } from "../../../../helpers/folder.ts";
 
 const files = {
-  "prod.mesos": `cluster prod { os = debian12 }
+  "prod.mesos": `cluster prod { os = ubuntu26.04  firewall = none }
 let limit = 60
 node zk[1..3] at 10.0.0.[11..13]
 include "parts/ensemble.mesos"
@@ -90,7 +90,7 @@ test("a path that is refused prevents all updates", async () => {
 
 test("no snapshot is written through a link to a directory outside the project", async () => {
   const { at, update } = project();
-  const outside = temporaryFolder({ "eu.mesos": "cluster eu { os = debian12 }\n" });
+  const outside = temporaryFolder({ "eu.mesos": "cluster eu { os = ubuntu26.04  firewall = none }\n" });
   symlinkSync(outside, at("eu"));
   const before = contentsOf(outside);
   expect(await update()).toMatchObject({ exitCode: 2, messages: expect.stringContaining("is outside the project") });

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { snapshot } from "../../../../../src/surfaces/library/api.ts";
 import { mesosc, type Outcome } from "../../../../helpers/cli.ts";
-import { temporaryFolder } from "../../../../helpers/folder.ts";
+import { temporaryFolder, writeCluster } from "../../../../helpers/folder.ts";
 
 const cluster = `cluster c { os = debian13  firewall = none }
 node zk[1..3] at 10.0.0.[1..3]
@@ -42,7 +42,7 @@ test("--check reports a missing snapshot, accepts a current one, and prints the 
   expect(readdirSync(folder)).toEqual(["cluster.mesos"]);
   expect((await run(folder, "-o", "test/c.snap")).exitCode).toBe(0);
   expect(await check()).toMatchObject({ exitCode: 0, results: "" });
-  writeFileSync(join(folder, "cluster.mesos"), cluster.replace("100", "200"));
+  writeCluster(join(folder, "cluster.mesos"), cluster.replace("100", "200"));
   const { exitCode, results } = await check();
   expect(exitCode).toBe(1);
   expect(results.match(/^(?!@@).+/gm)).toEqual([
@@ -60,7 +60,7 @@ test.each(["utf8", "utf16le"] as const)("--check accepts CRLF and a byte order m
   const folder = project({ "cluster.mesos": windows(cluster) });
   writeFileSync(join(folder, "c.snap"), windows((await run(project())).results), encoding);
   expect((await run(folder, "-o", "c.snap", "--check")).exitCode).toBe(0);
-  writeFileSync(join(folder, "cluster.mesos"), cluster.replace("100", "100  on zk3 { maxClientCnxns = 5 }"));
+  writeCluster(join(folder, "cluster.mesos"), cluster.replace("100", "100  on zk3 { maxClientCnxns = 5 }"));
   expect((await run(folder, "-o", "c.snap", "--check")).results).toMatch(/^zk3: .*\n@@.*\n- .*=100\n\+ .*=5\n$/);
 });
 
@@ -114,7 +114,7 @@ test("-o completes files for a snapshot, and directories otherwise", async () =>
 test("the snapshot of a different cluster is replaced only with --force", async () => {
   const folder = project();
   await run(folder, "-o", "c.snap");
-  writeFileSync(join(folder, "cluster.mesos"), cluster.replace("cluster c", "cluster staging"));
+  writeCluster(join(folder, "cluster.mesos"), cluster.replace("cluster c", "cluster staging"));
   expect(await run(folder, "-o", "c.snap")).toMatchObject({
     exitCode: 2,
     messages: expect.stringContaining("the snapshot of cluster c"),

@@ -8,13 +8,13 @@ import { comparesStates } from "../../../../../src/compiler/reporting.ts";
 import { noSettings } from "../../../../../src/compiler/settings/settings.ts";
 import { snapshotState } from "../../../../../src/readers/hosts/stores/snapshot-state.ts";
 import { compile, snapshot, snapshotDiff } from "../../../../helpers/library.ts";
-import { analysisOf, settingsWith } from "../../../../helpers/analyze.ts";
+import { analysisOf } from "../../../../helpers/analyze.ts";
 import { mesosc, type Outcome } from "../../../../helpers/cli.ts";
 import { examples } from "../../../../helpers/examples.ts";
 import { temporaryFolder } from "../../../../helpers/folder.ts";
 
 const servers = (range: string, settings = ""): string =>
-  `cluster c { os = debian12 }\nnode z[${range}] at 10.0.0.[${range}]\nensemble main on z* { ${settings} }\n`;
+  `cluster c { os = ubuntu26.04  firewall = none  versions { mesos = 1.11.0  marathon = 1.11.24 } }\nnode z[${range}] at 10.0.0.[${range}]\nensemble main on z* { ${settings} }\n`;
 
 /** These IDs are valid by themselves, so only a comparison with z[1..3] shows that they have changed. */
 const renumbering = "ids = { z2: 1, z3: 2, z4: 3 }";
@@ -32,7 +32,7 @@ async function commit(before: string, edit = (text: string) => text, ...always: 
 
 const withGaps = {
   ...noSettings,
-  severities: new Map([...settingsWith().severities, ["myid-positional", "off" as const]]),
+  severities: new Map([["myid-positional", "off" as const]]),
 };
 
 async function expectSameFindings(before: string, after: string): Promise<readonly string[]> {

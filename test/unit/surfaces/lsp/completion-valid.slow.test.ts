@@ -1,15 +1,16 @@
 // The compiler accepts every completion at the place where it is offered.
 import { expect, test } from "vitest";
 import { describe } from "../../../../src/compiler/diagnostics/describe.ts";
-import { fewOf } from "../../../helpers/fuzz.ts";
+import { fewOf, isFull } from "../../../helpers/fuzz.ts";
 import { accepted, offeredAt } from "./accept.ts";
 import { openTexts } from "./in-memory.ts";
+import { exceptCodes } from "../../../helpers/exceptions.ts";
 
 const cluster = `let dir = "/srv/data"
 let wait = 30s
 let many = [a, b]
 let password = secret("env:PASSWORD")
-cluster c { os = debian12  versions { mesos = 1.11.0-0.9.0  marathon = 1.11.24 } <cluster> }
+cluster c { os = ubuntu26.04  firewall = none  versions { mesos = 1.11.0-0.9.0  marathon = 1.11.24 } <cluster> }
 node z[1..3] at 10.0.0.[1..3] { <node> }
 node a[1..3] at 10.0.1.[1..3] { rack = r1 }
 group control = z[1..3]
@@ -21,14 +22,17 @@ framework marathon on z[1..2] { <marathon> }
 client kafka at 10.0.2.1 { <client> }
 `;
 
-const tolerated = new Set([
-  // The setting is valid, but it requires another one, which the user adds next.
-  ...["option-required", "requirement-unmet", "credentials-missing", "installation-invalid", "empty-value"],
-  ...["tls-incomplete", "tls-mismatch", "peer-tls", "client-tls", "peer-authentication", "firewall-no-clients"],
-  ...["user-required", "default-unsafe", "release-unpackaged"],
-  // The setting is valid, but not together with another part of this cluster.
-  ...["ensemble-even", "port-clash", "cgroups-unsupported", "kerberos-principal", "directive-breaks-service"],
-]);
+const exceptions = exceptCodes({
+  "the setting is valid, but it requires another one, which the user adds next": [
+    ...["option-required", "requirement-unmet", "credentials-missing", "installation-invalid", "empty-value"],
+    ...["tls-incomplete", "tls-mismatch", "peer-tls", "client-tls", "peer-authentication", "firewall-no-clients"],
+    ...["user-required", "default-unsafe", "release-unpackaged"],
+    ...["authentication-incomplete", "version-unpinned"],
+  ],
+  "the setting is valid, but not together with another part of this cluster": [
+    ...["ensemble-even", "port-clash", "cgroups-unsupported", "kerberos-principal", "directive-breaks-service"],
+  ],
+});
 
 /** Accepts each completion at the `|`, and after a key, its first literal value. Returns the errors. */
 async function errorsAfter(marked: string, isSample = false): Promise<readonly string[]> {
@@ -54,7 +58,7 @@ async function errorsAfter(marked: string, isSample = false): Promise<readonly s
     }
     session.type(accepted(text, item));
     const found = session.analyzedFile(session.uri())?.analysis.diagnostics ?? [];
-    for (const each of found.filter(({ code }) => code.severity === "error" && !tolerated.has(code.code)))
+    for (const each of found.filter(({ code }) => code.severity === "error" && !exceptions.excuse(code.code)))
       errors.push(
         `${text.slice(0, offset).split(/[{\n]/).at(-1)}${item.label}: ${each.code.code}: ${describe(each).message}`,
       );
@@ -118,5 +122,8 @@ test.each([
   ...["|", "logging_level = |"].map((text) => ["marathon", text]),
   ...["|", "uses = [|]", "session_timeout = 18|"].map((text) => ["client", text]),
 ])("%s { %s }", async (place, text = "") => {
-  expect(await errorsAfter(cluster.replace(`<${place}>`, () => text).replaceAll(/<\w+>/g, ""))).toEqual([]);
+  const source = text.startsWith("firewall") ? cluster.replace("firewall = none", "") : cluster;
+  expect(await errorsAfter(source.replace(`<${place}>`, () => text).replaceAll(/<\w+>/g, ""))).toEqual([]);
 });
+
+if (isFull) exceptions.testAllAreNeeded();

@@ -6,7 +6,7 @@ import { describe, expect, test } from "vitest";
 import type { PlanJson } from "../../../../src/operations/plan/output/plan-json.ts";
 import schema from "../../../../src/operations/plan/plan.schema.generated.json" with { type: "json" };
 import { mesosc, type Outcome } from "../../../helpers/cli.ts";
-import { temporaryFolder } from "../../../helpers/folder.ts";
+import { temporaryFolder, writeCluster } from "../../../helpers/folder.ts";
 import { run as runProgram } from "../../../helpers/installed.ts";
 import { lacks } from "../../../helpers/needs.ts";
 import { problemLines } from "../../../helpers/status-output.ts";
@@ -34,7 +34,7 @@ function project(settings: string) {
     folder,
     run,
     read,
-    change: (next: string): void => writeFileSync(join(folder, "c.mesos"), cluster(next)),
+    change: (next: string): void => writeCluster(join(folder, "c.mesos"), cluster(next)),
     /** Compiles, and writes the state file as the playbook does. */
     async rollOut(edit = (state: string): string => state): Promise<void> {
       expect(await run("compile --format ansible")).toMatchObject({ exitCode: 0 });

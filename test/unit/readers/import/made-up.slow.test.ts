@@ -3,13 +3,14 @@ import { expect, test } from "vitest";
 import { storeOf } from "../../../../src/readers/hosts/files/node-files.ts";
 import { inVersionRange } from "../../../../src/compiler/catalog/version.ts";
 import { generate } from "../../../../src/compiler/generate/generate.ts";
-import type { NodeTree } from "../../../../src/compiler/generate/tree.ts";
+import type { NodeTree, TreeFile } from "../../../../src/compiler/generate/tree.ts";
 import { importCluster } from "../../../../src/readers/import/import-cluster.ts";
 import { reveal } from "../../../../src/support/secret.ts";
 import type { LayoutFacts, DaemonTarget } from "../../../../src/compiler/targets/target.ts";
 import { analysisOf } from "../../../helpers/analyze.ts";
-import { fewOf } from "../../../helpers/fuzz.ts";
+import { fewOf, isFull } from "../../../helpers/fuzz.ts";
 import { packagingSettings, platformNamed, requiredSettings, targets } from "../../../helpers/init.ts";
+import { listExceptions } from "../../../helpers/exceptions.ts";
 
 const layouts = ["debian12", "debian7", "ubuntu14.04", "centos6"].flatMap((os) =>
   [...targets.daemons.values()].flatMap((program) =>
@@ -49,6 +50,11 @@ function treeOf(program: DaemonTarget, packaging: string, layout: LayoutFacts, o
   return checked && [...generate(checked).nodes()][0];
 }
 
+const unread = listExceptions<TreeFile>({
+  "a library has no settings": ({ isLibrary }) => isLibrary === true,
+  "the unit that creates the user has no settings": ({ path }) => /\/mesosc-.+-user\.service$/.test(path),
+});
+
 test.each(fewOf(layouts))("$name", async ({ tree }) => {
   const names: string[] = [];
   const add = (): string => {
@@ -56,9 +62,8 @@ test.each(fewOf(layouts))("$name", async ({ tree }) => {
     names.push(name);
     return name;
   };
-  // A library has no settings, and neither has the unit that creates the user, so import doesn't read them.
   const files = tree.files.map((file) =>
-    file.kind === "link" || file.isLibrary === true || /\/mesosc-.+-user\.service$/.test(file.path)
+    file.kind === "link" || unread.excuse(file)
       ? file
       : { ...file, content: withMadeUp(file.path, reveal(file.content), add) },
   );
@@ -71,6 +76,8 @@ test.each(fewOf(layouts))("$name", async ({ tree }) => {
   expect(names.length).toBeGreaterThan(2);
   expect(names.filter((name) => !said.includes(name))).toEqual([]);
 });
+
+if (isFull) unread.testAllAreNeeded();
 
 /** Inserts words from `add` wherever the file's format allows them. */
 function withMadeUp(path: string, text: string, add: () => string): string {

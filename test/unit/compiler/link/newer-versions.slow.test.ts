@@ -13,7 +13,7 @@ import { linkedBuiltinTargets } from "../../../../src/compiler/workspace/workspa
 import { versionOfImage } from "../../../../src/readers/hosts/containers/container-images.ts";
 import { closestVersion } from "../../../../src/readers/import/nodes/daemon-version.ts";
 import { mesosc } from "../../../helpers/cli.ts";
-import { analysisOf, diagnosticsOf } from "../../../helpers/analyze.ts";
+import { specificAnalysisOf, specificDiagnosticsOf } from "../../../helpers/analyze.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
 import { planBetween, stepsBetween } from "../../../helpers/plan.ts";
 
@@ -31,7 +31,7 @@ node z[1..3] at 10.0.0.[1..3]
 ensemble main on z* { packaging = ${packaging} }`;
 
 const findings = (text: string): readonly string[] =>
-  diagnosticsOf(text).map((each) => `${each.code.severity} ${each.code.code}: ${describe(each).label ?? ""}`);
+  specificDiagnosticsOf(text).map((each) => `${each.code.severity} ${each.code.code}: ${describe(each).label ?? ""}`);
 
 test.each([
   ["zookeeper", "3.9.70", newest39],
@@ -61,7 +61,8 @@ test.each([
 test("a newer patch of any series is checked and configured like the newest known one", () => {
   const roles: Readonly<Record<string, string>> = { zookeeper: "", mesos: "masters on m*\nagents on m*" };
   const outcome = (program: string, version: string) => {
-    const { cluster, diagnostics } = analysisOf(`cluster c { os = centos7  versions { ${program} = ${version} } }
+    const { cluster, diagnostics } =
+      specificAnalysisOf(`cluster c { os = centos7  versions { ${program} = ${version} } }
 node m[1..3] at 10.0.0.[1..3]
 ensemble main on m*
 ${roles[program] ?? `masters on m*\nframework ${program} on m*`}`);
@@ -145,11 +146,11 @@ test.each([
 test("the package of a newer operating system can have any version", () => {
   const text = ensemble("3.9.7", "debian", "debian20");
   expect(findings(text)).toEqual(["warning version-newer: treated like debian13"]);
-  expect(analysisOf(text).cluster?.roles[0]?.members[0]?.release).toBe("3.9.7");
+  expect(specificAnalysisOf(text).cluster?.roles[0]?.members[0]?.release).toBe("3.9.7");
 });
 
 test("a version that no Kafka bundles is reported", () => {
-  const unbundled = "warning release-unpackaged: not available with `packaging = kafka`";
+  const unbundled = "error release-unpackaged: not available with `packaging = kafka`";
   expect(findings(ensemble("3.9.7", "kafka"))).toEqual([unbundled]);
   expect(findings(ensemble("3.8.4", "kafka"))).toEqual([]);
 });

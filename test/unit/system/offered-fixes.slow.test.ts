@@ -6,11 +6,11 @@ import { codes } from "../../../src/surfaces/explain/codes.generated.ts";
 import type { Diagnostic } from "../../../src/compiler/diagnostics/code.ts";
 import { describe } from "../../../src/compiler/diagnostics/describe.ts";
 import { examplesOf, withoutCarets } from "../../../src/compiler/diagnostics/examples.ts";
-import { applyEdits, applyFix } from "../../../src/compiler/diagnostics/fixes.ts";
+import { applyEdits } from "../../../src/compiler/diagnostics/fixes.ts";
 import { keepVerifiedFixes, maxVerifications } from "../../../src/compiler/workspace/verify-fixes.ts";
 import { spanOf } from "../../../src/surfaces/lsp/positions.ts";
 import { codeAction } from "../../../src/surfaces/lsp/requests/code-action.ts";
-import { analysisOf, diagnosticsOf } from "../../helpers/analyze.ts";
+import { analysisOf, applyToOwnText, diagnosticsOf } from "../../helpers/analyze.ts";
 import { isFull, seed } from "../../helpers/fuzz.ts";
 import { openTexts, placeAt } from "../surfaces/lsp/in-memory.ts";
 
@@ -56,13 +56,13 @@ test("the editor's fixes work for the examples of the diagnostics", async () => 
   expect(offered).toBeGreaterThan(10);
 });
 
-const head = "cluster c { os = debian12 }\nnode m[1..3] at 10.0.0.[1..3]\n";
+const head = "cluster c { os = ubuntu26.04  firewall = none }\nnode m[1..3] at 10.0.0.[1..3]\n";
 const mesos = "ensemble main on m*\nmasters on m*\n";
 
 /** The text after the fix of the first error, if one is offered. */
 function fixFirstError(body: string): string | undefined {
   const { fix } = keepVerifiedFixes(analysisOf(head + body)).find(({ code }) => code.severity === "error") ?? {};
-  return fix && [...applyFix(fix).values()].join("").slice(head.length);
+  return fix && [...applyToOwnText(fix).values()].join("").slice(head.length);
 }
 
 test.each([

@@ -15,7 +15,7 @@ import { Ajv } from "ajv";
 import { expect, test } from "vitest";
 import schema from "../../../../../src/operations/status/status.schema.generated.json" with { type: "json" };
 import { mesosc, type Outcome } from "../../../../helpers/cli.ts";
-import { temporaryFolder } from "../../../../helpers/folder.ts";
+import { temporaryFolder, writeCluster } from "../../../../helpers/folder.ts";
 import { problemLines } from "../../../../helpers/status-output.ts";
 
 const cluster = `cluster c { os = debian12 }
@@ -255,7 +255,7 @@ test("a difference points at the line that sets the value", async () => {
 }
 `;
   const machines = await deployed(text("ann", "bob", 1));
-  writeFileSync(join(machines.folder, "c.mesos"), text("cleo", "dan", 2));
+  writeCluster(join(machines.folder, "c.mesos"), text("cleo", "dan", 2));
   expect(details(await machines.run("status", "c.mesos", "--from", "nodes")).toSorted()).toEqual([
     "m1 chronos chronos.user bob, not dan c.mesos:9",
     "m1 chronos environment TEAM ann, not cleo c.mesos:10",
@@ -298,17 +298,14 @@ test("a path in the cluster file is compared with the path on the host, not with
   }
   expect((await machines.run("plan", "c.mesos", "--from", "nodes")).results).toContain("no changes");
   expect((await machines.run("status", "c.mesos", "--from", "nodes")).results).not.toContain("out of sync");
-  writeFileSync(join(machines.folder, "c.mesos"), text.replace("own/whitelist", "own/agents"));
+  writeCluster(join(machines.folder, "c.mesos"), text.replace("own/whitelist", "own/agents"));
   expect((await machines.run("plan", "c.mesos", "--from", "nodes")).results).toContain("whitelist");
 });
 
 test("an ordinary value in a private file is hidden, but is not called a secret", async () => {
   const text = `${cluster}framework marathon on m1 { http_credentials = "ops:moon-42"  framework_name = old  mesos_user = root }\n`;
   const { folder, run } = await deployed(text);
-  writeFileSync(
-    join(folder, "c.mesos"),
-    text.replace("= old", "= new").replace('http_credentials = "ops:moon-42"', ""),
-  );
+  writeCluster(join(folder, "c.mesos"), text.replace("= old", "= new").replace('http_credentials = "ops:moon-42"', ""));
   expect(details(await run("status", "c.mesos", "--from", "nodes")).toSorted()).toEqual([
     "m1 marathon framework_name a hidden value, not new c.mesos:7",
     "m1 marathon http_credentials a secret, which isn't in the cluster file c.mesos:7",
@@ -317,14 +314,14 @@ test("an ordinary value in a private file is hidden, but is not called a secret"
 
 test("a service from a custom target is read like any other", async () => {
   const targets = ["--targets", join(import.meta.dirname, "../../../../../fixtures/targets/singularity")];
-  const text = `${cluster}framework singularity on m[1..2] { port = 7100 }\n`;
+  const text = `${cluster}framework singularity on m[1..2] { port = 7100  version = 1.5.0 }\n`;
   const machines = await deployed(text, targets);
   const status = () => machines.run("status", "c.mesos", "--from", "nodes", ...targets);
   expect((await status()).exitCode).toBe(0);
   expect((await machines.run("import", "nodes", ...targets)).results).toMatch(
     /framework singularity [^}]*port += 7100/,
   );
-  writeFileSync(join(machines.folder, "c.mesos"), text.replace("7100", "7200"));
+  writeCluster(join(machines.folder, "c.mesos"), text.replace("7100", "7200"));
   expect(details(await status())).toEqual(["m[1..2] singularity port 7100, not 7200 c.mesos:7"]);
 });
 

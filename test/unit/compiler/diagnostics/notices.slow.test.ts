@@ -8,7 +8,7 @@ import type { Member } from "../../../../src/compiler/model/cluster.ts";
 import { layoutOf } from "../../../../src/compiler/model/layout-of.ts";
 import { serviceUser } from "../../../../src/compiler/model/service-user.ts";
 import { defaultOf, printRecordValue } from "../../../../src/compiler/record/value.ts";
-import { analysisOf, settingsWith } from "../../../helpers/analyze.ts";
+import { analysisOf } from "../../../helpers/analyze.ts";
 import { mesosc } from "../../../helpers/cli.ts";
 import { badExamples } from "../../../helpers/examples.ts";
 import { temporaryFolder } from "../../../helpers/folder.ts";
@@ -103,7 +103,7 @@ describe("a setting that changes nothing", () => {
     {
       code: "version-vulnerable",
       texts: { "cluster.mesos": servers("") },
-      given: { settings: settingsWith("version-vulnerable") },
+      given: {},
     },
   ];
 

@@ -4,8 +4,9 @@ import { join } from "node:path";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { mesosc } from "../../helpers/cli.ts";
-import { temporaryFolder } from "../../helpers/folder.ts";
+import { temporaryFolder, writeCluster } from "../../helpers/folder.ts";
 import { runs } from "../../helpers/fuzz.ts";
+import { statedFiles } from "../../helpers/statements.ts";
 
 /** Settings by role. `«…»` is a string in which `%` stands for the password, and `‹…›` is the content of a file. */
 const places: Readonly<Record<string, readonly string[]>> = {
@@ -122,7 +123,7 @@ test("a recognized password is in no readable output", async () => {
     expect(project.passwords.filter((password) => !delivered.some((text) => text.includes(password)))).toEqual([]);
 
     project = projectWith(`${stem}new`, chosen, agent);
-    for (const [path, text] of Object.entries(project.files)) writeFileSync(join(folder, path), text);
+    for (const [path, text] of Object.entries(statedFiles(project.files))) writeFileSync(join(folder, path), text);
     for (const format of ["text", "json", "markdown"]) await run(`plan -o o/tree --format ${format}`);
     await run("compile -o o/tree --check", 1);
     // This also writes the state file, from the previous compile.
@@ -231,7 +232,7 @@ test("a state file of mesosc 0.11 has the same password, and the output doesn't 
   writeFileSync(join(folder, "out.deployed"), state);
   expect((await mesosc(["plan", "--check"], { folder })).exitCode).toBe(0);
 
-  writeFileSync(join(folder, "c.mesos"), small("tickTime = 3s"));
+  writeCluster(join(folder, "c.mesos"), small("tickTime = 3s"));
   const { results, messages } = await mesosc(["plan"], { folder });
   expect(results).toContain("DB_PASSWORD");
   await mesosc(["compile", "-o", "out"], { folder });

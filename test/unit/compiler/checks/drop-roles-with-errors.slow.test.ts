@@ -8,7 +8,7 @@ import { isRole, type Syntax } from "../../../../src/compiler/syntax/syntax.ts";
 import { visit } from "../../../../src/compiler/syntax/walk.ts";
 import { spanText } from "../../../../src/compiler/text/source.ts";
 import { linkedBuiltinTargets } from "../../../../src/compiler/workspace/workspace.ts";
-import { diagnosticsOf } from "../../../helpers/analyze.ts";
+import { specificDiagnosticsOf } from "../../../helpers/analyze.ts";
 import { badExamples } from "../../../helpers/examples.ts";
 import { fewOf, runs, someOf } from "../../../helpers/fuzz.ts";
 import { clusterFiles, goodExamples, languageSources, type LabeledSources } from "../../../helpers/cluster-files.ts";
@@ -31,7 +31,7 @@ describe("an error does not hide problems elsewhere", () => {
     ["a half-typed setting", "agents two on s[3..4]", "agents two on s[3..4] { por }", "syntax-error"],
     ["a node that is not there", "agents two on s[3..4]", "agents two on s[3..5]", "unknown-name"],
   ])("%s", (_, before, after, code) => {
-    expect(codesIn(diagnosticsOf(cluster.replace(before, after)))).toEqual(
+    expect(codesIn(specificDiagnosticsOf(cluster.replace(before, after)))).toEqual(
       ["hostname-duplicate", "port-clash", "quorum-wrong", code].sort(),
     );
   });
@@ -50,7 +50,7 @@ describe("an error does not hide problems elsewhere", () => {
     ],
   ])("%s is reported once", (_, roles, code) => {
     const program = `cluster c\nnode m[1..3] at 10.0.0.[1..3]\nensemble main on m[1..3]\n${roles}\n`;
-    expect(codesIn(diagnosticsOf(program))).toEqual([code]);
+    expect(codesIn(specificDiagnosticsOf(program))).toEqual([code]);
   });
 
   test.each([
@@ -60,7 +60,7 @@ describe("an error does not hide problems elsewhere", () => {
     ["that several roles have in common", "ensemble main on m[1..3]\n", "", "ensemble-missing"],
     ["in a block without an end", "{ quorum = 1 }", "{ quorum = 1", "syntax-error"],
   ])("an error %s", (_, before, after, code) => {
-    expect(codesIn(diagnosticsOf(cluster.replace(before, after)))).toEqual(
+    expect(codesIn(specificDiagnosticsOf(cluster.replace(before, after)))).toEqual(
       ["hostname-duplicate", "port-clash", "quorum-wrong", code].sort(),
     );
   });
@@ -69,7 +69,7 @@ describe("an error does not hide problems elsewhere", () => {
     ["in the cluster's block", "mesos = 1.11.0", "mseos = 1.11.0", "unknown-setting"],
     ["whose end is unknown", "masters on", "/* masters on", "syntax-error"],
   ])("an error %s can affect every role", (_, before, after, code) => {
-    expect(codesIn(diagnosticsOf(cluster.replace(before, after)))).toEqual([code]);
+    expect(codesIn(specificDiagnosticsOf(cluster.replace(before, after)))).toEqual([code]);
   });
 });
 
@@ -84,7 +84,7 @@ test.each([
   ],
 ])("an error in %s causes no others", (_, text, expected) => {
   const base = "cluster c\nnode m[1..3] at 10.0.0.[1..3]\nnode x[1..3] at 10.0.1.[1..3]\nensemble main on m*";
-  expect(codesIn(diagnosticsOf(`${base}\nmasters on m* { zk = main/mesos }\n${text}\n`))).toEqual(expected);
+  expect(codesIn(specificDiagnosticsOf(`${base}\nmasters on m* { zk = main/mesos }\n${text}\n`))).toEqual(expected);
 });
 
 describe("an invalid value counts as set", () => {
@@ -122,17 +122,17 @@ describe("an invalid value counts as set", () => {
     const written = program.lastIndexOf(`${key} =`);
     const at = (text: string): string =>
       program.slice(0, written) + text + program.slice(written).replace(/^[^=]+ = (?:"[^"]*"|\S+)/, "");
-    expect(codesIn(diagnosticsOf(program))).not.toContain(code);
-    expect(codesIn(diagnosticsOf(at("")))).toContain(code);
-    const found = codesIn(diagnosticsOf(at(`${key} = $nowhere`)));
+    expect(codesIn(specificDiagnosticsOf(program))).not.toContain(code);
+    expect(codesIn(specificDiagnosticsOf(at("")))).toContain(code);
+    const found = codesIn(specificDiagnosticsOf(at(`${key} = $nowhere`)));
     expect(found).toContain("unknown-name");
     expect(found).not.toContain(code);
   });
 
   test("an invalid value is not compared with others", () => {
     const program = "cluster c\nnode m[1..3] at 10.0.0.[1..3]\nensemble main on m[1..3] { on m1 { initLimit = 20 } }\n";
-    expect(codesIn(diagnosticsOf(program))).toEqual(["members-differ"]);
-    expect(codesIn(diagnosticsOf(program.replace("20", "$nowhere")))).toEqual(["unknown-name"]);
+    expect(codesIn(specificDiagnosticsOf(program))).toEqual(["members-differ"]);
+    expect(codesIn(specificDiagnosticsOf(program.replace("20", "$nowhere")))).toEqual(["unknown-name"]);
   });
 });
 
@@ -161,11 +161,11 @@ const checkCodes = new Set([...knownCodes].filter(([, { layer }]) => layer === "
 
 /** The codes that checks report for the damaged file but not for the original. Syntax and link errors don't count. */
 function followOnErrors(damaged: string, before: readonly string[]): string[] {
-  return codesIn(diagnosticsOf(damaged)).filter((code) => checkCodes.has(code) && !before.includes(code));
+  return codesIn(specificDiagnosticsOf(damaged)).filter((code) => checkCodes.has(code) && !before.includes(code));
 }
 
 function expectNoFollowOnErrors(program: string): void {
-  const before = codesIn(diagnosticsOf(program));
+  const before = codesIn(specificDiagnosticsOf(program));
   for (const damaged of someOf(damagedVariants(program))) expect(followOnErrors(damaged, before), damaged).toEqual([]);
 }
 
@@ -192,7 +192,7 @@ describe("an error causes no follow-on errors", () => {
   });
 
   test("a cluster with all daemons has only the expected diagnostics", () => {
-    expect(codesIn(diagnosticsOf(everyRole("", "")))).toEqual(everywhere);
+    expect(codesIn(specificDiagnosticsOf(everyRole("", "")))).toEqual(everywhere);
   });
 
   test.each(["zookeeper", "mesos-master", "mesos-agent", "marathon", "chronos"])("of any option of %s", (name) => {

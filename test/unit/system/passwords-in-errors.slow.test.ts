@@ -1,15 +1,14 @@
 // Plants a password in each position of a cluster file, damages its line in every way, and searches every report for it.
 import { describe, expect, test } from "vitest";
 import type { Diagnostic } from "../../../src/compiler/diagnostics/code.ts";
-import { applyFix } from "../../../src/compiler/diagnostics/fixes.ts";
 import { printJson } from "../../../src/compiler/diagnostics/formats/json.ts";
 import { printText } from "../../../src/compiler/diagnostics/formats/text.ts";
-import { diagnosticsOf } from "../../helpers/analyze.ts";
+import { applyToOwnText, diagnosticsOf } from "../../helpers/analyze.ts";
 import { mesosc } from "../../helpers/cli.ts";
 import { temporaryFolder } from "../../helpers/folder.ts";
 import { Random } from "../../helpers/oracle/random.ts";
 
-const header = "cluster c { os = debian12 }\nnode z[1..3] at 10.0.0.[1..3]\n";
+const header = "cluster c { os = ubuntu26.04  firewall = none }\nnode z[1..3] at 10.0.0.[1..3]\n";
 const ensemble = (line: string): string => `${header}ensemble main on z* {\n  ${line}\n}\n`;
 const masters = (line: string): string => `${ensemble("")}masters on z* {\n  ${line}\n}\n`;
 const marathon = (line: string): string => `${masters("")}framework marathon on z1 {\n  ${line}\n}\n`;
@@ -200,7 +199,7 @@ test("a fix leaves the password in place", () => {
   const diagnostics = diagnosticsOf(ensemble("users { kafka = 'plugh' }"));
   const fix = diagnostics.find((each) => each.fix !== undefined)?.fix;
   expect(leaks(JSON.stringify([fix?.title, fix?.edits.map(({ text }) => text)]))).toBe(false);
-  expect(fix && [...applyFix(fix).values()]).toEqual([ensemble('users { kafka = "plugh" }')]);
+  expect(fix && [...applyToOwnText(fix).values()]).toEqual([ensemble('users { kafka = "plugh" }')]);
 });
 
 describe("commands", () => {

@@ -15,9 +15,9 @@ import { contentsOf, temporaryFolder } from "../../helpers/folder.ts";
 const singularity = fileURLToPath(new URL("../../../fixtures/targets/singularity", import.meta.url));
 const target = "targets/singularity/target.json";
 
-const cluster = `cluster c { os = debian12 }
+const cluster = `cluster c { os = debian12  firewall = none  versions { mesos = 1.11.0  singularity = 1.5.0 } }
 node m[1..3] at 10.0.0.[1..3]
-ensemble main on m[1..3]
+ensemble main on m[1..3] { packaging = tarball  version = 3.9.7 }
 masters on m[1..3]
 framework singularity on m[1..2] {
   port = 7100

@@ -17,9 +17,9 @@ import { planChange } from "../../../src/operations/plan/plan.ts";
 import { recordOf } from "../../../src/compiler/record/record-of.ts";
 import { isKnown, reveal, TextUnknown } from "../../../src/support/secret.ts";
 import { mesosc } from "../../helpers/cli.ts";
-import { analysisOf, type Files, type Given } from "../../helpers/analyze.ts";
+import { specificAnalysisOf, type Files, type Given } from "../../helpers/analyze.ts";
 import { examples } from "../../helpers/examples.ts";
-import { temporaryFolder } from "../../helpers/folder.ts";
+import { temporaryFolder, writeCluster } from "../../helpers/folder.ts";
 import { goldenCaseInput } from "../../helpers/golden-case.ts";
 import { lacks } from "../../helpers/needs.ts";
 
@@ -106,8 +106,8 @@ function findings({ diagnostics }: Analysis): readonly string[] {
 
 describe("without its secrets", () => {
   test.each(all.filter(([, files]) => JSON.stringify(files).includes("secret(")))("%s", (name, files, given) => {
-    const known = analysisOf(files, given);
-    const unknown = analysisOf(files, { ...given, withoutSecrets: true });
+    const known = specificAnalysisOf(files, given);
+    const unknown = specificAnalysisOf(files, { ...given, withoutSecrets: true });
     // A password of the earlier state can't be compared with a missing secret, and the verdict has to say so.
     const skipped = given.previous === undefined ? [] : [expect.stringMatching(/^comparison-skipped: .*secret`/)];
     expect(findings(unknown).filter((finding) => !findings(known).includes(finding))).toEqual(skipped);
@@ -137,7 +137,9 @@ describe("without its secrets", () => {
     ["environment-reserved", cluster("environment { TOKEN = $password  MESOS_QUORUM = $password }")],
     ["wrong-type", cluster("port = $password")],
   ])("%s is still reported", (code, text) => {
-    expect(findings(analysisOf(text, { withoutSecrets: true }))).toContainEqual(expect.stringContaining(`${code}: `));
+    expect(findings(specificAnalysisOf(text, { withoutSecrets: true }))).toContainEqual(
+      expect.stringContaining(`${code}: `),
+    );
   });
 });
 
@@ -209,7 +211,7 @@ describe("the commands", () => {
       execFileSync("git", ["-c", "user.name=a", "-c", "user.email=a@example.com", ...words], { cwd: folder });
     const plan = () => mesosc(["plan", "c.mesos", "--since", "HEAD", "--format", "markdown"], { folder });
     expect((await plan()).results.replaceAll("`", "")).toMatch(notCompared);
-    writeFileSync(join(folder, "c.mesos"), text.replace("}]", '}, { principal: "q", secret: secret("env:Q") }]'));
+    writeCluster(join(folder, "c.mesos"), text.replace("}]", '}, { principal: "q", secret: secret("env:Q") }]'));
     expect((await plan()).results).toMatch(/`mesos-master` \| `credentials changed` \| restart/);
   });
 

@@ -9,6 +9,7 @@ import { analysisOf } from "../../../helpers/analyze.ts";
 import { fewOf } from "../../../helpers/fuzz.ts";
 import { importAgain } from "../../../helpers/import-again.ts";
 import { targets } from "../../../helpers/init.ts";
+import { productVersions } from "../../../../src/compiler/targets/facts/product-versions.ts";
 
 const addOpens = "--add-opens=java.base/java.lang=ALL-UNNAMED";
 
@@ -77,13 +78,14 @@ test("the options are not on the command line, where Java 8 would reject them, n
 /** The oldest and the newest version of each layout of each JVM daemon, except container images and custom installations. */
 const deployments = [...targets.daemons.values()]
   .filter((target) => sectionsOf(target).includes("jvm"))
-  .flatMap(({ name, role, releases, packagings }) =>
-    Object.entries(packagings).flatMap(([packaging, layouts]) =>
+  .flatMap((target) =>
+    Object.entries(target.packagings).flatMap(([packaging, layouts]) =>
       layouts.flatMap((layout) => {
         if (layout.isImage === true || layout.launch !== undefined) return [];
+        const releases = productVersions(target, layout)?.map(({ release }) => release) ?? target.releases;
         const own = releases.filter((release) => inVersionRange(layout, release));
         const versions = layout.ofPlatform === true ? [""] : [own[0], own.at(-1)].map((each) => `version = ${each}`);
-        const title = role === "ensemble" ? "ensemble other" : `framework ${name}`;
+        const title = target.role === "ensemble" ? "ensemble other" : `framework ${target.name}`;
         return versions.map((version) => [title, `packaging = ${packaging}  ${version}`] as const);
       }),
     ),

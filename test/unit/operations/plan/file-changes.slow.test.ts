@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import type { PlanJson } from "../../../../src/operations/plan/output/plan-json.ts";
 import { mesosc, type Outcome } from "../../../helpers/cli.ts";
-import { temporaryFolder } from "../../../helpers/folder.ts";
+import { temporaryFolder, writeCluster } from "../../../helpers/folder.ts";
 import { fewOf } from "../../../helpers/fuzz.ts";
 import { run as runProgram } from "../../../helpers/installed.ts";
 import { lacks } from "../../../helpers/needs.ts";
@@ -94,7 +94,7 @@ test.skipIf(lacks("git"))("--since compares the files of both revisions", async 
   git("add", ".");
   git("commit", "-m", "first");
   expect((await plan(["--since", "HEAD"])).changes).toEqual([]);
-  writeFileSync(
+  writeCluster(
     join(folder, "c.mesos"),
     mesos("debian12", "a1").replace("masters on m* {", "masters on m* { port = 5050 "),
   );
@@ -130,7 +130,7 @@ describe.each(fewOf(["debian12", "ubuntu14.04", "centos7"]))("on %s", (os) => {
       );
     await rollOut();
     const before = archives();
-    writeFileSync(join(folder, "c.mesos"), edit(mesos(os, "a1")));
+    writeCluster(join(folder, "c.mesos"), edit(mesos(os, "a1")));
     const { changes } = await plan();
     await compile();
     const differing = [...archives()].filter(([key, digest]) => before.get(key) !== digest).map(([key]) => key);

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { mesosc } from "../../../helpers/cli.ts";
-import { temporaryFolder } from "../../../helpers/folder.ts";
+import { temporaryFolder, writeCluster } from "../../../helpers/folder.ts";
 import { importHosts, unit, zooKeeperHost, type Files } from "./hosts.ts";
 
 const standalone = "tickTime=2000\ndataDir=/srv/zookeeper\nclientPort=2181\n";
@@ -61,7 +61,7 @@ test.each([
   expect(text).toContain(`= "${join(folder, path)}"`);
   expect(text).toMatch(/^# TODO: Which dataDir .* starts without its data/m);
   // The directory is only assumed, so correcting it doesn't move the data.
-  writeFileSync(join(folder, "c.mesos"), text.replaceAll(join(folder, path), "/big/zk"));
+  writeCluster(join(folder, "c.mesos"), text.replaceAll(join(folder, path), "/big/zk"));
   expect((await mesosc(["plan", "c.mesos"], { folder })).results).not.toContain("/big/zk");
 });
 
