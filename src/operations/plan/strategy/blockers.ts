@@ -88,8 +88,9 @@ export function allowEvenAdvice(role: "ensemble" | "masters"): string {
 
 function* twoMajorities(changes: readonly PlannedChange[]): Iterable<Blocker> {
   const weights = affectedWeights(changes).map((name) => `\`${name}\``);
-  // A new ensemble has nothing to lose.
-  if (weights.length === 0 || changes.every(({ kind }) => kind === "added")) return;
+  // A new ensemble has no old servers, and a removed one has no new servers.
+  const isWhole = ["added", "removed"].some((each) => changes.every(({ kind }) => kind === each));
+  if (weights.length === 0 || isWhole) return;
   yield {
     problem: `with ${formatList(weights)}, the old and the new servers can each form a majority`,
     first: "stop all clients that write to the ensemble before the rollout",

@@ -240,6 +240,7 @@ test("with weights, the number of servers doesn't determine a majority", () => {
   expect(restart("weight.1 = 10")).toBe("1  zookeeper: full restart of z[1..3] (a few seconds of downtime)");
   expect(plan(weighted(3, ""), weighted(5, ""))).toContain("the old and the new servers can each form a majority");
   expect(plan(weighted(3, ""), weighted(3, "weight.1 = 2"))).toContain("each form a majority");
+  expect(plan(weighted(3, ""), weighted(3, "").replace(/^ensemble [^]*/m, ""))).not.toContain("each form a majority");
 });
 
 test("masters with a new ZooKeeper path can't find the masters with the old one", () => {
