@@ -6,7 +6,6 @@ import { languageNames, languageSetting } from "../link/values/language-settings
 import type { Cluster } from "../model/cluster.ts";
 import {
   isRole,
-  type BlockItemSyntax,
   type BlockSyntax,
   type DeclarationSyntax,
   type FileSyntax,
@@ -16,6 +15,7 @@ import type { DaemonTarget } from "../targets/target.ts";
 import { inClusterFile, isWithin, lastBefore, type Span } from "../text/source.ts";
 import { groupBy } from "../../support/group-by.ts";
 import { amended } from "../link/amend/amendments.ts";
+import { memoize } from "../../support/memoize.ts";
 
 /** Returns the declaration at a span, with its amendments applied. */
 type FindDeclaration = (span: Span) => DeclarationSyntax | undefined;
@@ -152,9 +152,17 @@ function isInOption(span: Span, declaration: DeclarationSyntax, { roles }: Clust
   return isInSetting(declaration.block, span, (key) => isOption(key, target));
 }
 
+/** An amended block has items from several files, which aren't in the order of their offsets. */
+const itemsBySource = memoize(({ items }: BlockSyntax) =>
+  groupBy(
+    items.toSorted((left, right) => left.span.start - right.span.start),
+    ({ span }) => span.source,
+  ),
+);
+
 /** Whether a span is in a setting whose key is accepted, at any nesting depth. */
 function isInSetting(block: BlockSyntax | undefined, span: Span, accepts: (key: string) => boolean): boolean {
-  const item: BlockItemSyntax | undefined = lastBefore(span.start, block?.items ?? []);
+  const item = block && lastBefore(span.start, itemsBySource(block).get(span.source) ?? []);
   if (item === undefined || !isWithin(span, item.span)) return false;
   if (item.kind === "narrowing") return isInSetting(item.block, span, accepts);
   return item.kind === "setting" && accepts(item.key.text);

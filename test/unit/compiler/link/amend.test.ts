@@ -7,7 +7,7 @@ import { recordOf } from "../../../../src/compiler/record/record-of.ts";
 import { parse } from "../../../../src/compiler/syntax/parse.ts";
 import { spanText } from "../../../../src/compiler/text/source.ts";
 import { mesosc } from "../../../helpers/cli.ts";
-import { analysisOf } from "../../../helpers/analyze.ts";
+import { analysisOf, diagnosticsOf } from "../../../helpers/analyze.ts";
 
 const production = "cluster prod { os = debian12 }\nnode m[1..5] at 10.0.0.[1..5]\n";
 const header = 'include "prod"\namend cluster staging\namend node m[1..3] at 10.1.0.[1..3]\n';
@@ -266,4 +266,14 @@ test.each([
   const { diagnostics } = staging(inherited, "amend ensemble main { tickTime = 3000 }");
   const errors = diagnostics.filter(({ code }) => code.severity === "error");
   expect(errors.map((each) => describeDiagnostic(each).help)).toEqual([expect.stringContaining(`\`${advice}\``)]);
+});
+
+test("an error in an inherited option hides no other error of an amended role", () => {
+  const base =
+    "cluster b\nnode z[1..4] at 10.0.0.[1..4]\nensemble main on z* { tickTime = 2s  initLimit = 9  snapCount = x }";
+  for (const padding of [0, 40, 80, 200]) {
+    const main = `include "b.mesos" # ${"-".repeat(padding)}\namend cluster c\namend ensemble main { tickTime = 3s  initLimit = 8 }`;
+    const codes = diagnosticsOf({ "c.mesos": main, "b.mesos": base }).map(({ code }) => code.code);
+    expect(codes, `${padding}`).toEqual(expect.arrayContaining(["wrong-type", "ensemble-even"]));
+  }
 });
