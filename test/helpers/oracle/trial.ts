@@ -26,7 +26,7 @@ import {
   type Deployment,
 } from "./invariants.ts";
 import { makeMistake } from "./mistakes.ts";
-import { activeRoles, addressOf, hostsOf, nameOf, statefulFrameworks, type Cluster } from "./model.ts";
+import { activeRoles, addressOf, ensemblesOf, hostsOf, nameOf, statefulFrameworks, type Cluster } from "./model.ts";
 import { generateAlternative, generateNeighbor } from "./pairs.ts";
 import { printCluster } from "./print.ts";
 import type { Loss } from "../../../src/compiler/checks/changes/state-moved.ts";
@@ -202,7 +202,15 @@ function tryUndo(trial: Trial, original: Accepted, edited: Cluster, compiled: An
 function tryNeighbor(trial: Trial, original: Accepted, cluster: Cluster): void {
   const neighbor = readIfAccepted(cluster, analyzeCluster(cluster));
   if (neighbor === undefined) return;
-  const failures = failuresIn(compareClusters([original.analysis, neighbor.analysis]));
+  // A list that lacks some servers of the first cluster's ensemble deserves its warning.
+  const isPartial = cluster.externals.some(({ servers }) =>
+    ensemblesOf(original.cluster).some(
+      (each) => new Set(servers).size < each.servers.length && servers.every((server) => each.servers.includes(server)),
+    ),
+  );
+  const failures = failuresIn(compareClusters([original.analysis, neighbor.analysis])).filter(
+    ({ code }) => !isPartial || code.code !== "ensemble-outdated",
+  );
   const { shared, nested } = findSharedElections(original, neighbor);
   if (shared.length > 0) {
     if (failures.length === 0)
