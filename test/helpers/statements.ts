@@ -148,7 +148,7 @@ function versionsFor(error: Diagnostic, roles: readonly Role[], cluster: BlockOw
   }
 
   const setting = `${program} = ${release}`;
-  const existing = cluster.block?.items.find((item) => "key" in item && item.key.text === "versions");
+  const existing = cluster.block?.items.find((item) => "key" in item && item.key?.text === "versions");
   if (existing === undefined) return [{ owner: cluster, setting, isVersion: true }];
   if (existing.kind === "section") return [{ owner: existing, setting }];
   // `versions = { … }` is a map.
