@@ -34,15 +34,6 @@ export async function mesosc(
     readStandardInput: () => input,
     ask,
   });
-  {
-    const m = /error\[(os-assumed|firewall-missing|version-unpinned|sync-undecided|authentication-incomplete)\]/.exec(
-      messages.text() + results.text(),
-    );
-    if (m) {
-      const st = (await import("vitest")).expect.getState();
-      (await import("node:fs")).appendFileSync("/tmp/seen.log", `${st.testPath} | ${st.currentTestName} | ${m[1]}\n`);
-    }
-  } //TEMP
   return { exitCode, results: results.text(), messages: messages.text() };
 }
 
