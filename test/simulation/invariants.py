@@ -143,7 +143,7 @@ class Watch:
         if service.process and service.process.is_manual and not session.shell.predecessor_pid(service):
             violate("foreign process", f"{subject} got new files, although another process has its port", self.action())
         # Starting a new member disrupts nothing, so no failure can spread to it.
-        is_new = step.is_fresh(service.host.name) and not service.pid
+        is_new = step.joins and step.is_fresh(service.host.name) and not service.pid
         for text, earlier, pid in self.restarted if step.wait == "each" and not is_new else ():
             is_watched = text == step.text and isinstance(self.world.model(earlier), Quorum)
             if is_watched and earlier.pid != pid:

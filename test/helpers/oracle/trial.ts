@@ -194,17 +194,22 @@ function tryHarmlessEdit(trial: Trial, original: Accepted, edited: Cluster, name
 /** Checks the original cluster while the output directory has the edited one. */
 function tryUndo(trial: Trial, original: Accepted, edited: Cluster, compiled: Analysis, edit: string): void {
   // The way back to ZooKeeper 3.4 loses znodes, so it has to be blocked.
-  if (countOldServers(compiled) < countOldServers(original.analysis)) return;
+  if (leavesVersion34(original.analysis, compiled)) return;
   const failures = failuresIn(check(original.analysis, compiled).diagnostics);
   if (failures.length > 0)
     trial.falseAlarms.push(describe(trial, `${summarize(failures)}, after undoing ${edit}`, edited, original.cluster));
   trial.checked.push("undone edit");
 }
 
-function countOldServers({ cluster }: Analysis): number {
-  return (
-    cluster?.ensembles.flatMap(({ members }) => members).filter(({ release }) => release.startsWith("3.4.")).length ?? 0
-  );
+/** Whether an ensemble that remains is upgraded from ZooKeeper 3.4. */
+function leavesVersion34(before: Analysis, after: Analysis): boolean {
+  const namesIn = ({ cluster }: Analysis, isOld: boolean): Set<string> =>
+    new Set(
+      cluster?.ensembles
+        .filter(({ members }) => members.some(({ release }) => release.startsWith("3.4.") === isOld))
+        .map(({ name }) => name),
+    );
+  return !namesIn(before, true).isDisjointFrom(namesIn(after, false));
 }
 
 function tryNeighbor(trial: Trial, original: Accepted, cluster: Cluster): void {
