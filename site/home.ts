@@ -9,9 +9,9 @@ const install = `npm ci
 npm install -g --prefix ~/.local "$(npm pack --silent)"`;
 
 const threeServers = `cluster zk { os = debian13  firewall = nftables }
-node zk[1..3] at 10.0.0.[11..13]
+node zk[1..3] at 192.0.2.[11..13]
 ensemble main on zk* { packaging = tarball  version = 3.9.7 }
-client kafka at 10.30.0.0/24`;
+client kafka at 203.0.113.0/24`;
 
 export async function home(): Promise<Page> {
   const options = daemons.reduce((sum, daemon) => sum + daemon.options.size, 0);

@@ -36,8 +36,19 @@ export const nodesFromJson: State = {
   files: { ...file("site/hosts.mesos").files, ...file("site/hosts.json", "hosts.json").files },
 };
 
+/** The first cluster, which grows and gets a larger heap. */
+function withChange({ files }: State): State {
+  const before = Object.values(files).join("\n");
+  const edited = before
+    .replaceAll("a[1..4]", "a[1..6]")
+    .replace("[21..24]", "[21..26]")
+    .replace("  version   = 3.9.7\n", "$&  heap      = 2GB\n");
+  return { files: { "cluster.mesos": edited }, before };
+}
+
 const examples: Readonly<Record<string, State>> = {
   "A small cluster": firstCluster,
+  "A change to a running cluster": withChange(firstCluster),
   "Your own zoo.cfg or Compose file": file("site/zoo.cfg", "zoo.cfg"),
   "Nodes in a separate file": withInclude(firstCluster),
   "Nodes from JSON, selected by label": nodesFromJson,
@@ -59,7 +70,7 @@ const mistakes: Readonly<Record<string, readonly [string, string]>> = {
   "Duplicate ID": ["main on m[1..3] {\n  packaging", "main on m[1..3] {\n  ids       = { m3: 2 }\n  packaging"],
   "Wrong URL": [
     "a[1..4] {\n  resources",
-    "a[1..4] {\n  master = zk://10.0.0.11:2181,10.0.0.12:2181,10.0.0.13:2181/meso\n  resources",
+    "a[1..4] {\n  master = zk://192.0.2.11:2181,192.0.2.12:2181,192.0.2.13:2181/meso\n  resources",
   ],
 };
 
@@ -106,7 +117,7 @@ export async function playgroundPage(): Promise<Page> {
     path: "playground.html",
     title: "Playground",
     summary:
-      "Write a cluster file and see its diagnostics, the generated files for each node, and the plan for a change. You can also paste a zoo.cfg or a Compose file.",
+      "Write a cluster file and see its diagnostics, the generated files for each node, and its rollout plan. You can also paste a zoo.cfg or a Compose file.",
     isWide: true,
     html: `<h1 class="hidden">Playground</h1>\n${await playground("page")}`,
   };

@@ -3,4 +3,7 @@ import * as daemonFiles from "../../src/surfaces/lsp/daemon-files/daemon-files.t
 import { importTexts } from "./import-texts.ts";
 import { servePage } from "./language-server.ts";
 
-servePage({ import: (state) => Promise.resolve(importTexts(state)) }, () => Promise.resolve(daemonFiles));
+servePage(
+  { import: (state) => Promise.resolve(importTexts(state)) },
+  { loadDaemonFiles: () => Promise.resolve(daemonFiles) },
+);

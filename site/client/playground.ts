@@ -36,7 +36,7 @@ export async function startPlayground(element: HTMLElement, worker: Worker): Pro
 
   let loads = 0;
   let latest: State | undefined;
-  /** The first version of the files, which the plan starts from. */
+  /** The deployed files, if the example is about a change. */
   let before: State["files"] | undefined;
   let result: Result | undefined;
   let node: string | undefined;
@@ -47,9 +47,9 @@ export async function startPlayground(element: HTMLElement, worker: Worker): Pro
   function load(state: State, options?: { readonly isRename: boolean }): Promise<void> {
     const folder = String(++loads);
     const [main = ""] = Object.keys(state.files);
-    before = state.before === undefined ? state.files : { ...state.files, [main]: state.before };
+    before = state.before === undefined ? undefined : { ...state.files, [main]: state.before };
     // The editor is replaced at once, so that no keystroke goes to the previous one while a worker loads.
-    void request("open", { folder, files: state.files }, main);
+    void request("open", { folder, files: state.files, before }, main);
     source.load(folder, state.files, options);
     return update();
   }
@@ -134,7 +134,6 @@ export async function startPlayground(element: HTMLElement, worker: Worker): Pro
     const theme = document.documentElement.dataset["theme"] as Theme | undefined;
     const shown = await request("compile", { ...state, before, node, theme });
     if (state !== latest) return;
-    before = shown.result?.before ?? before;
     if (shown.result === undefined) clearOutput("Fix the errors in your files to see this output.");
     picture.innerHTML = shown.picture ?? "";
     element.dataset["ready"] = "";

@@ -1,5 +1,5 @@
 // The worker for cluster files, with the compiler and the language server.
-import { compile } from "./compile.ts";
+import { comparisonWith, compile } from "./compile.ts";
 import { servePage } from "./language-server.ts";
 
-servePage({ compile });
+servePage({ compile }, { comparisonWith });

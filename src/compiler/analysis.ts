@@ -9,13 +9,21 @@ import { fileClashes } from "./generate/file-clashes.ts";
 import { includeCycle } from "./link/codes.ts";
 import { withSuggestionsInLets, withSuggestionsInText } from "./link/fix-safety.ts";
 import { parseFiles, type FindFiles, type FoundFile } from "./link/includes.ts";
-import { link, type Linked } from "./link/link.ts";
+import { link, type Linked, type ClusterFileSyntax } from "./link/link.ts";
 import { withSyntaxRemedies } from "./link/remedies/syntax-errors.ts";
 import type { CompilerHost } from "./link/values/compiler-host.ts";
 import { withCutValues } from "./link/values/cut-values.ts";
 import { withJsonLocations } from "./link/values/json-diagnostics.ts";
 import type { CheckedCluster, Cluster } from "./model/cluster.ts";
-import { isError, isOwnError, report, type ChangeFindings, type RawDiagnostics, type Report } from "./reporting.ts";
+import {
+  isError,
+  isOwnError,
+  report,
+  type ChangeFindings,
+  type RawDiagnostics,
+  type Report,
+  listConsents,
+} from "./reporting.ts";
 import { noSettings, type Settings } from "./settings/settings.ts";
 import type { FileSyntax } from "./syntax/syntax.ts";
 import type { Targets } from "./targets/target.ts";
@@ -45,7 +53,7 @@ export interface AnalysisInput {
 
 /** The verdict on a change requires the planner, which the compiler can't import. So `comparingWith` in verdict.ts creates this. */
 export interface Comparison {
-  /** The stored states, in the order of preference. */
+  /** The stored states, from which `chooseEarlierState` picks one. */
   readonly candidates: readonly Candidate[];
   readonly judge: (history: History, subject: Subject) => Review;
 }
@@ -117,12 +125,16 @@ function analyzeUnmasked(input: AnalysisInput): Analysis {
 
   const parsed = parse(input);
   const { files, includes } = parsed;
-  const linked = link({ files, includes, mainSource: main.source }, targets, host);
-  // Only now, because the cluster's name decides whether the history is its own.
+  const linked = linkForRecords({ files, includes, mainSource: main.source }, input);
+  const { cluster, bases, raw } = check(parsed, linked, input);
+  // Only now, because the cluster's name and hosts decide whether a state is its own.
   const history =
     linked.cluster &&
-    chooseEarlierState(comparison?.candidates ?? [], linked.cluster, targets, host.definitions.size > 0);
-  const { cluster, bases, raw } = check(parsed, linked, input);
+    chooseEarlierState(comparison?.candidates ?? [], linked.cluster, {
+      targets,
+      bases: bases.flatMap((base) => base.cluster ?? []),
+      hasVariables: host.definitions.size > 0,
+    });
   const review = (change?: ChangeFindings): Review => {
     const found = report(raw, change, files, linked, { ...input, settings });
     // Only now, because `allow` comments and mesosc.json decide which diagnostics are errors.
@@ -148,6 +160,22 @@ function analyzeUnmasked(input: AnalysisInput): Analysis {
     definitions: host.definitions,
     host,
     input,
+  };
+}
+
+/** Adds what records need to judge the next change: the `allow` comments, and which secret each setting refers to. */
+function linkForRecords(syntax: ClusterFileSyntax, { targets, host }: AnalysisInput): Linked {
+  const linked = link(syntax, targets, host);
+  const { cluster, secretUses, missingSecrets } = linked;
+  const consents = listConsents(syntax.files);
+  if (cluster === undefined || consents.length + secretUses.length === 0) return linked;
+
+  const withheld = { ...host, secret: () => undefined, withholdsSecrets: true };
+  let second = missingSecrets.length === secretUses.length ? cluster : undefined;
+  const withoutSecrets = (): Cluster | undefined => (second ??= link(syntax, targets, withheld).cluster);
+  return {
+    ...linked,
+    cluster: { ...cluster, ...(consents.length > 0 && { consents }), ...(secretUses.length > 0 && { withoutSecrets }) },
   };
 }
 

@@ -20,6 +20,7 @@ export const knownCodes = indexCodes<KnownCode>([
   ...collectCodes("targets", targetsCodes),
   // The compiler doesn't load the readers and the operations, which declare these codes.
   { code: "way-unsafe", layer: "plan", severity: "error" },
+  { code: "order-required", layer: "plan", severity: "warning" },
   { code: "address-missing", layer: "preflight", severity: "error" },
   { code: "clock-skewed", layer: "preflight", severity: "warning" },
   { code: "disk-full", layer: "preflight", severity: "error" },

@@ -15,6 +15,7 @@ import type { Linked } from "./link/link.ts";
 import type { CompilerHost } from "./link/values/compiler-host.ts";
 import { applySeverities, type Settings } from "./settings/settings.ts";
 import type { FileSyntax } from "./syntax/syntax.ts";
+import { consentOf, findAllows } from "./syntax/allows.ts";
 
 /** The diagnostics of all stages, before any is suppressed. */
 export interface RawDiagnostics {
@@ -36,6 +37,8 @@ export interface ChangeFindings {
   readonly found: readonly Diagnostic[];
   /** The codes for which an `allow` comment is unused if there is no finding. */
   readonly judged: readonly string[];
+  /** The `allow` comments that the earlier state was compiled with. */
+  readonly spent: ReadonlySet<string>;
 }
 
 /** The parts of `AnalysisInput` that affect the report. */
@@ -124,6 +127,7 @@ function applyComments(
     // An inherited comment is never reported as unused, because other clusters may need it.
     isComplete: false,
     skipped: new Set(),
+    spent: change?.spent,
   });
   const unsuppressed = [...inherited.diagnostics, ...raw.fromComparingBases];
   const own = applyAllows(ownFiles, relocate(unsuppressed, raw.sharedWithBase, files, linked), {
@@ -131,6 +135,7 @@ function applyComments(
     // A comment may refer to a check that was skipped because a secret is missing.
     isComplete: raw.isComplete && linked.missingSecrets.length === 0,
     skipped: skippedCodes(change, options),
+    spent: change?.spent,
   });
   return { diagnostics: own.diagnostics, allowed: [...inherited.allowed, ...own.allowed] };
 }
@@ -150,6 +155,12 @@ function skippedCodes(change: ChangeFindings | undefined, { host }: Options): Re
 
 /** The codes of a verdict on a change: those of the checks, and the planner's. */
 export const changeCodes: readonly string[] = [...checksOfChanges.map(({ code }) => code), ...codesIn("plan")];
+
+/** The `allow` comments for changes, which records store. */
+export function listConsents(files: readonly FileSyntax[]): readonly string[] {
+  const allows = files.flatMap((file) => findAllows(file)).filter(({ code }) => changeCodes.includes(code));
+  return [...new Set(allows.map(consentOf))].sort();
+}
 
 /** Whether the diagnostic comes from a comparison with the earlier state. */
 export function comparesStates({ code }: { readonly code: Pick<Code, "code"> }): boolean {

@@ -24,12 +24,12 @@ import { installZooKeeperTarball } from "./boot/zookeeper-tarball.ts";
 import { untilModes } from "./boot/zookeeper.ts";
 
 const addresses = {
-  master1: "192.168.5.51",
-  master2: "192.168.5.52",
-  master3: "192.168.5.53",
-  slave1: "192.168.5.54",
-  slave2: "192.168.5.55",
-  slave3: "192.168.5.56",
+  master1: "192.0.2.51",
+  master2: "192.0.2.52",
+  master3: "192.0.2.53",
+  slave1: "192.0.2.54",
+  slave2: "192.0.2.55",
+  slave3: "192.0.2.56",
 };
 
 type Name = keyof typeof addresses;
@@ -70,7 +70,7 @@ describe.skipIf(lacks(...bootedHosts, "java", "zookeeper"))("the walkthrough's s
   let agents: readonly Node[];
 
   beforeAll(async () => {
-    lab = await openLab("192.168.5.254");
+    lab = await openLab("192.0.2.254");
     const trees = await compiledTrees(lab, walkthrough());
     const names = Object.keys(addresses);
     await installPackages(trees.folder, names, { mesos: "0.23.0", marathon: "0.10.0", chronos: "2.4.0" });
@@ -150,7 +150,7 @@ describe.skipIf(lacks(...bootedHosts, "java", "zookeeper"))("the walkthrough's s
       expect(await requestJson(lab, node, { port: 8080, path: "/v2/info" })).toMatchObject({
         leader: `${leader.address}:8080`,
         marathon_config: {
-          master: "zk://192.168.5.51:2181,192.168.5.52:2181,192.168.5.53:2181/mesos",
+          master: "zk://192.0.2.51:2181,192.0.2.52:2181,192.0.2.53:2181/mesos",
           hostname: leader.address,
         },
       });
@@ -163,7 +163,7 @@ describe.skipIf(lacks(...bootedHosts, "java", "zookeeper"))("the walkthrough's s
     expect(state.frameworks.map(({ name, hostname }) => [name, hostname])).toEqual(
       expect.arrayContaining([
         ["marathon", leader.address],
-        ["chronos-2.4.0", "192.168.5.51"],
+        ["chronos-2.4.0", "192.0.2.51"],
       ]),
     );
   });

@@ -48,6 +48,8 @@ const complete: Required<ServiceRecord> = {
   access: { credentials: { kafka: secret } },
   ensembles: { zk: "main" },
   aliasedServers: ["z1:2181"],
+  consents: ["state-moved:5d2c01ab"],
+  references: { zk: "env:ZK" },
   joined: 1,
 };
 const line = serviceLine("c", { name: "z1", address: "10.0.0.1", unreached: "2026-12-21" }, complete, () => "k:d");

@@ -2,12 +2,11 @@
 import { diagnose, type Code, type Diagnostic, type Words } from "../diagnostics/code.ts";
 import { nearest } from "../diagnostics/nearest.ts";
 import { didYouMean } from "../diagnostics/wording.ts";
-import { memoize } from "../../support/memoize.ts";
 import { pathTo } from "../link/fix-safety.ts";
-import { findAllows, type Allow } from "../syntax/allows.ts";
+import { findAllows, type Allow, consentOf } from "../syntax/allows.ts";
 import type { FileSyntax } from "../syntax/syntax.ts";
 import { position } from "../text/line-column.ts";
-import { inClusterFile, type Source } from "../text/source.ts";
+import { inClusterFile, type Source, type Span } from "../text/source.ts";
 import { allowMalformed, allowUnused } from "./codes.ts";
 import { groupBy } from "../../support/group-by.ts";
 
@@ -29,9 +28,11 @@ export function applyAllows(
     readonly isComplete: boolean;
     /** Codes of checks that did not run. */
     readonly skipped: ReadonlySet<string>;
+    /** The comments that the earlier state was compiled with, by `consentOf`. They accept no further change. */
+    readonly spent?: ReadonlySet<string> | undefined;
   },
 ) {
-  const allows = files.flatMap(allowsIn);
+  const allows = files.flatMap((file) => findAllows(file));
   if (allows.length === 0) return { diagnostics: found, allowed: [] };
   const allowedCodes = new Set(allows.map(({ code }) => code));
   const candidates = found.filter(({ code }) => allowedCodes.has(code.code));
@@ -40,6 +41,7 @@ export function applyAllows(
     ({ key }) => key,
   );
   const reasons = new Map<Diagnostic, string>();
+  const spentAllows = new Map<Diagnostic, Span>();
   const ownDiagnostics: Diagnostic[] = [];
   for (const allow of allows) {
     const { code, span, targetLines, reason } = allow;
@@ -49,17 +51,28 @@ export function applyAllows(
       ownDiagnostics.push(diagnose(allowUnused, span, { code, why: "not-allowable" }));
     } else {
       const covered = targetLines.flatMap((line) => byLine.get(lineKey(code, span.source, line)) ?? []);
-      if (covered.length > 0) for (const { diagnostic } of covered) reasons.set(diagnostic, reason);
-      else if (context.isComplete && !context.skipped.has(code)) {
+      const isSpent = context.spent?.has(consentOf(allow)) === true;
+      for (const { diagnostic } of covered) {
+        if (isSpent) spentAllows.set(diagnostic, span);
+        else reasons.set(diagnostic, reason);
+      }
+      if (covered.length === 0 && context.isComplete && !context.skipped.has(code)) {
         const unused = context.codes.get(code)?.isExact === true ? allowUnused : maybeCorrected;
         ownDiagnostics.push(diagnose(unused, span, { code, why: "no-finding" }));
       }
     }
   }
+  const remaining = found.filter((diagnostic) => !reasons.has(diagnostic));
   return {
-    diagnostics: [...found.filter((diagnostic) => !reasons.has(diagnostic)), ...ownDiagnostics],
+    diagnostics: [...remaining.map((each) => withSpentAllow(each, spentAllows.get(each))), ...ownDiagnostics],
     allowed: [...reasons].map(([diagnostic, allowed]) => ({ ...diagnostic, allowed })),
   };
+}
+
+function withSpentAllow(diagnostic: Diagnostic, span: Span | undefined): Diagnostic {
+  if (span === undefined) return diagnostic;
+  const related = [...diagnostic.related, { span, message: "written for an earlier change" }];
+  return { ...diagnostic, related, hasSpentAllow: true };
 }
 
 /** Validates the comment itself, regardless of whether it matches a diagnostic. */
@@ -81,8 +94,6 @@ function validateComment({ instead, code, reason }: Allow, codes: Codes): Words 
     help: `after \`${code}\`, write why the problem is acceptable here`,
   };
 }
-
-const allowsIn = memoize(findAllows);
 
 /** An option in a list of several lines can also be allowed where the list starts, because existing cluster files have comments there. */
 function lineKeysOf(diagnostic: Diagnostic, files: readonly FileSyntax[]): readonly string[] {

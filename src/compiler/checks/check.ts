@@ -34,8 +34,10 @@ export interface Finding extends Words {
    * so the finding stays a notice even if mesosc.json raises the severity of its code.
    */
   readonly isExplicit?: boolean;
-  /** Set for a change whose data a rollout moves safely by itself. It is a notice, and so blocks nothing. */
+  /** Set for a change whose data a rollout moves safely by itself. It is a warning, because other tools don't. */
   readonly isMovedByPlaybook?: boolean;
+  /** The role whose restarts need an order because of this change. The verdict adds its steps to the help of a warning. */
+  readonly ordered?: Pick<Role, "name" | "target"> | undefined;
   /** The finding is omitted while an error is reported at this span, because correcting that error resolves both. */
   readonly followsFrom?: Span | undefined;
   readonly fix?: Fix | undefined;
@@ -88,14 +90,11 @@ export function declareEnsembleCheck({
   });
 }
 
-/** Declares a check that compares the cluster with its earlier state. An error blocks the change, and a notice doesn't. */
+/** Declares a check that compares the cluster with its earlier state. Only an error blocks the change. */
 export function declareChangeCheck({
   compare,
   ...rule
-}: Omit<Rule, "existingFiles"> & {
-  readonly severity: "error" | "information";
-  readonly compare: Find<[Cluster, ClusterRecord]>;
-}): Check {
+}: Omit<Rule, "existingFiles"> & { readonly compare: Find<[Cluster, ClusterRecord]> }): Check {
   // Existing files have no earlier state to compare with.
   return makeCheck({ ...rule, existingFiles: false, comparesCompiles: true }, (cluster, previous) =>
     previous === undefined ? [] : compare(cluster, withCurrentRoles(cluster, previous)),
@@ -146,7 +145,7 @@ function makeCheck(rule: Rule, find: Find<[Cluster, ClusterRecord?, PemReader?]>
 /** The check, with the properties that the finding overrides. */
 function codeFor(check: Check, finding: Finding): Check {
   const { rank, isExplicit = false, isMovedByPlaybook = false } = finding;
-  const severity = isMovedByPlaybook ? "information" : (finding.severity ?? check.severity);
+  const severity = isMovedByPlaybook ? "warning" : (finding.severity ?? check.severity);
   if (severity === check.severity && rank === undefined && !isExplicit) return check;
   return { ...check, severity, ...(rank !== undefined && { rank }), ...(isExplicit && { isNeverRaised: true }) };
 }

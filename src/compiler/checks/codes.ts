@@ -59,11 +59,11 @@ export const comparisonSkipped = declare({
   code: "comparison-skipped",
   severity: "information",
   title: "unreadable earlier state",
-  why: `\`mesosc check\` and editors compare a cluster with its state file, out.deployed, or else with its last compile in out/, or else with its snapshot. That is how they find blocked changes, such as \`myid-changed\`. If that state can't be read, they run only the other checks, so the cluster file may still contain an unsafe change.
+  why: `\`mesosc check\` and editors compare a cluster with its state file, out.deployed, or else with its snapshot, or else with its last compile in out/. That is how they find blocked changes, such as \`myid-changed\`. If a state can't be read, they use the next one, or run only the other checks, so the cluster file may still contain an unsafe change.
 
-The usual causes are a merge conflict, an interrupted compile, and a compile by a different user or by a newer version of mesosc.
+The usual causes are a merge conflict, a file that is cut off, an interrupted compile, and a compile by a different user or by a newer version of mesosc.
 
-A password can't be compared if its secret is missing, or if the earlier state is a snapshot, which has no secrets or certificates. This is reported if a new value would block the rollout. \`mesosc apply\` has both values, and stops in that case.`,
+If a password's value is unknown, mesosc compares its reference instead, such as \`env:PASSWORD\`. A password in plain text has none, and a snapshot has no certificates. This is reported if a new value would block the rollout. \`mesosc apply\` has both values, and stops in that case.`,
   bad: {
     "cluster.mesos": `
 cluster prod { os = debian12 }

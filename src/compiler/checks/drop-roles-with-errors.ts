@@ -127,6 +127,7 @@ function dropDeclarations(
   const { masters } = cluster;
   return {
     ...cluster,
+    isPartial: true,
     ensembles: cluster.ensembles.filter(isUnaffected),
     masters: masters !== undefined && isUnaffected(masters) ? masters : undefined,
     agents: cluster.agents.filter(isUnaffected),

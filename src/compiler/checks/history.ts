@@ -1,14 +1,17 @@
 // Chooses the earlier state that a cluster is compared with, and names that state in the findings about changes.
-import { diagnose, type Diagnostic } from "../diagnostics/code.ts";
+import { diagnose, type Diagnostic, reword } from "../diagnostics/code.ts";
 import type { Cluster } from "../model/cluster.ts";
 import type { ClusterRecord } from "../record/record.ts";
 import type { Targets } from "../targets/target.ts";
 import { comparisonSkipped } from "./codes.ts";
+import { either } from "../diagnostics/advice.ts";
+import { helpOf } from "../diagnostics/describe.ts";
+import { areExampleAddresses } from "../catalog/example-address.ts";
 
 /** Where an earlier state is stored. */
 export type Origin =
   | { readonly kind: "state file"; readonly path: string; readonly directory: string }
-  | { readonly kind: "last compile" | "collected files"; readonly path: string }
+  | { readonly kind: "last compile" | "example compile" | "collected files"; readonly path: string }
   | { readonly kind: "snapshot"; readonly path: string | undefined }
   | { readonly kind: "revision" | "empty revision"; readonly path: string; readonly revision: string };
 
@@ -38,22 +41,55 @@ export interface Candidate extends History {
   readonly recover?: (cluster: Cluster, targets: Targets) => Pick<History, "record" | "problem" | "gaps">;
 }
 
-/** The first candidate that belongs to the cluster. `hasVariables` is set for `-D`. */
+interface Context {
+  readonly targets: Targets;
+  /** The clusters that this one amends. */
+  readonly bases: readonly Cluster[];
+  /** Set for `-D`. */
+  readonly hasVariables: boolean;
+}
+
+/** A committed snapshot is the same in every checkout, whereas the last compile may predate a `git pull`. */
+const preference: readonly (Origin["kind"] | undefined)[] = ["state file", undefined, "snapshot", "last compile"];
+
+/** The preferred candidate that belongs to the cluster. If that can't be read, the next one is compared, with a gap that says so. */
 export function chooseEarlierState(
   candidates: readonly Candidate[],
   cluster: Cluster,
-  targets: Targets,
-  hasVariables: boolean,
+  { targets, bases, hasVariables }: Context,
 ): History | undefined {
-  // Variables often select an environment, which has its own output directory and its own snapshot.
-  const found = candidates.find((each) => !(hasVariables && each.use === "guessed") && belongsTo(each, cluster));
-  return found?.recover === undefined ? found : { ...found, ...found.recover(cluster, targets) };
+  const own = candidates
+    // Variables often select an environment, which has its own output directory and its own snapshot.
+    .filter((each) => !(hasVariables && each.use === "guessed") && !isExampleCompile(each))
+    .filter((each) => belongsTo(each, cluster, bases))
+    .sort((left, right) => preference.indexOf(left.origin?.kind) - preference.indexOf(right.origin?.kind));
+  const unreadable: History[] = [];
+  for (const candidate of own) {
+    const history = { ...candidate, ...candidate.recover?.(cluster, targets) };
+    if (history.problem === undefined) {
+      const skipped = unreadable.map(
+        ({ problem }) => `a different earlier state was compared, because ${problem?.message}`,
+      );
+      return skipped.length === 0 ? history : { ...history, gaps: [...skipped, ...(history.gaps ?? [])] };
+    }
+    unreadable.push(history);
+  }
+  return unreadable[0];
+}
+
+/** A compile for addresses that are reserved for documentation was never deployed. */
+export function isExampleCompile({ origin, record }: History): boolean {
+  return origin?.kind === "last compile" && areExampleAddresses(record?.nodes.map(({ address }) => address) ?? []);
 }
 
 /** A state with the cluster's name applies even if no host remains, because that is the change that loses the most. */
-function belongsTo({ owner, record, origin, use }: History, cluster: Cluster): boolean {
+function belongsTo({ owner, record, origin, use }: History, cluster: Cluster, bases: readonly Cluster[]): boolean {
   if (owner === cluster.name) return true;
-  if (owner === undefined) return use !== "guessed" || record === undefined || sharesHost(record, cluster);
+  if (owner === undefined) {
+    // An imported state names no cluster. Staging shares the default directory with the cluster that it amends.
+    if (use !== "guessed" || record === undefined || sharesHost(record, cluster)) return true;
+    return !bases.some((base) => sharesHost(record, base));
+  }
   // `--force` overwrites another cluster's files, but a playbook's plan still starts from the state file.
   return use === "forced" && record !== undefined && (origin?.kind === "state file" || sharesHost(record, cluster));
 }
@@ -72,6 +108,8 @@ export function describeOrigin(origin: Origin): string {
       return `the deployed state (${origin.path}), as last recorded by mesosc`;
     case "last compile":
       return `the last compile (${origin.path}/), which may not be deployed`;
+    case "example compile":
+      return `an empty cluster, because the last compile (${origin.path}/) has only addresses that are reserved for documentation`;
     case "snapshot":
       return `the snapshot${origin.path === undefined ? "" : ` (${origin.path})`}, which may not be deployed`;
     case "collected files":
@@ -85,17 +123,32 @@ export function describeOrigin(origin: Origin): string {
 
 /** Adds a note to a finding about a change: the earlier state, and what to do if the change is intended. */
 export function withEarlierState(diagnostic: Diagnostic, history: History): Diagnostic {
-  if (history.origin === undefined || diagnostic.code.comparesCompiles !== true) return diagnostic;
-  const advice = diagnostic.allowed === undefined ? adviceFor(diagnostic, history) : [];
-  return { ...diagnostic, note: [`compared with ${describeOrigin(history.origin)}`, ...advice].join("\n") };
+  const { origin, undo } = history;
+  if (origin === undefined || diagnostic.code.comparesCompiles !== true) return diagnostic;
+  const compared = `compared with ${describeOrigin(origin)}`;
+  if (diagnostic.allowed !== undefined) return { ...diagnostic, note: compared };
+
+  // Nothing shows that a last compile was ever deployed, so starting over is the likeliest remedy.
+  const isBlocked = diagnostic.code.severity === "error";
+  const undoing =
+    isBlocked && origin.kind === "last compile" && undo && `if the last compile was never deployed, ${undo}`;
+  const help = undoing ? either([undoing, helpOf(diagnostic)], "\notherwise, ") : undefined;
+  const reworded = help === undefined ? diagnostic : reword(diagnostic, { help }, diagnostic.fix);
+  return { ...reworded, note: [compared, ...adviceFor(diagnostic, history)].join("\n") };
 }
 
-function* adviceFor({ code: { code, severity } }: Diagnostic, { origin, undo }: History): Iterable<string> {
+function* adviceFor(
+  { code: { code, severity }, hasSpentAllow }: Diagnostic,
+  { origin, undo }: History,
+): Iterable<string> {
   if (origin?.kind === "state file")
     yield `if the change is already deployed, refresh that file with \`mesosc apply\`, or only its settings with \`mesosc status --save ${origin.directory}\``;
-  if (severity !== "error") return;
-  if (undo !== undefined && origin?.kind !== "state file") yield `if that version was never deployed, ${undo}`;
-  yield `to accept the consequences, add \`# mesosc: allow ${code} REASON\` above this line`;
+  if (severity === "information") return;
+  if (severity === "error" && undo !== undefined && origin?.kind === "snapshot")
+    yield `if that version was never deployed, ${undo}`;
+  yield hasSpentAllow === true
+    ? "that state already has the `allow` comment, which accepts only one change; to accept this one, give the comment a new reason"
+    : `to accept the consequences, add \`# mesosc: allow ${code} REASON\` above this line`;
 }
 
 /** Reports that the earlier state, or a part of it, can't be read. */

@@ -1,7 +1,7 @@
 // Compares the generated files of each node with those on disk, and reports what replacing them would destroy.
 import { lstatSync } from "node:fs";
 import { secretPaths } from "./ignore-file.ts";
-import { manifestDamage, writtenFiles, type Manifest, type WrittenFile } from "./manifest.ts";
+import { manifestDamage, writtenFiles, type Manifest, type WrittenFile, isForExampleHosts } from "./manifest.ts";
 import {
   checkForLoss,
   compareWithDisk,
@@ -89,7 +89,7 @@ export async function* compareNodes(
 
 /** Reports a directory that has the output of a different cluster. */
 export function validateCluster(shown: string, old: Manifest | undefined, cluster: string): OutputProblem | undefined {
-  if (old === undefined || old.cluster === cluster) return undefined;
+  if (old === undefined || old.cluster === cluster || isForExampleHosts(old)) return undefined;
   return outputProblem(otherCluster, { directory: shown, found: old.cluster, cluster });
 }
 

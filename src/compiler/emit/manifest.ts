@@ -44,6 +44,7 @@ import { damaged, newer, settings } from "./output-codes.ts";
 import { ownFile, readOwn } from "./own-files.ts";
 import { outputProblem, type OutputProblem } from "./problem.ts";
 import { kindOf } from "./system.ts";
+import { areExampleAddresses } from "../catalog/example-address.ts";
 
 export interface ManifestHead {
   /** Everything before the first node; "" if the file was reformatted. */
@@ -378,4 +379,10 @@ export function entryOf(node: string, entry: string): Readonly<Record<string, un
   const value = parseJson(`{${entry}}`);
   const own = isObject(value) ? value[node] : undefined;
   return isObject(own) ? own : undefined;
+}
+
+/** Whether the files are for a cluster that can't have been deployed, so that any other cluster may replace them. */
+export function isForExampleHosts(manifest: Manifest | OpenManifest): boolean {
+  const lines = Iterator.from("entries" in manifest ? manifest.entries : manifest.lines());
+  return areExampleAddresses(lines.map((line) => line && String(entryOf(...line)?.["address"])));
 }

@@ -12,12 +12,12 @@
 // `left` and `joined`. Snapshots escape `{{` and invisible characters, so that no content looks like a variable.
 import { groupBy } from "../../support/group-by.ts";
 import { escapeControls } from "../diagnostics/escape-controls.ts";
-import { joinNames } from "../link/names/collapse-ranges.ts";
 import { escapeText, generalize, unescapeText } from "./snapshot-lines.ts";
 import { findPlacements, pairNodes, type Kept, type Placement, type SnapshotNode } from "./snapshot-nodes.ts";
 import { summarize } from "./snapshot-summary.ts";
 import type { Entry } from "./snapshot.ts";
 import { hunkLines } from "./unified.ts";
+import type { NameNodes } from "../link/names/name-sets.ts";
 
 /** One part of the change of a file on one node. */
 interface Hunk extends Kept {
@@ -33,7 +33,10 @@ export function printChanges(before: readonly Entry[], after: readonly Entry[]):
   const pairing = pairNodes(before, after);
   const placements = findPlacements(pairing);
   const summary = summarize(pairing);
-  const details = describeHunks(pairing.kept.flatMap((node) => findHunks(node, placements)));
+  const details = describeHunks(
+    pairing.kept.flatMap((node) => findHunks(node, placements)),
+    pairing.nameNodes,
+  );
   const gap = summary.length > 0 && details.length > 0 ? [""] : [];
   return [...summary, ...gap, ...details].map((line) => `${showInvisible(line)}\n`).join("");
 }
@@ -106,7 +109,7 @@ function moveFile(entry: Entry, { host, files }: SnapshotNode, key: string): Ent
 }
 
 /** Prints each hunk once, below the headings of all nodes and files that have it. */
-function describeHunks(hunks: readonly Hunk[]): readonly string[] {
+function describeHunks(hunks: readonly Hunk[], nameNodes: NameNodes): readonly string[] {
   const toPattern = createGeneralizer(hunks);
   const distinct = groupBy(hunks, (hunk) => hunk.lines.map((line) => toPattern(line, hunk)).join("\n") || hunk.heading);
   const sections = Array.from(distinct.values(), (same) => {
@@ -117,7 +120,7 @@ function describeHunks(hunks: readonly Hunk[]): readonly string[] {
       const shown = isUniform ? file[0].after : after;
       const note =
         isUniform && isSamePath ? "" : ` (shown for ${shown.host.name}; each node has its own name or address)`;
-      return `${joinNames([...new Set(file.map((hunk) => hunk.after.host.name))])}: ${file[0].heading}${note}`;
+      return `${nameNodes([...new Set(file.map((hunk) => hunk.after.host.name))])}: ${file[0].heading}${note}`;
     });
     return { headings, body: [...position, ...lines] };
   });

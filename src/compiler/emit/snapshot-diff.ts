@@ -1,7 +1,7 @@
 // Compares two snapshots node by node, because one setting on one node can add a second variant of a whole file.
 import { escapeControls } from "../diagnostics/escape-controls.ts";
 import { printChanges } from "./snapshot-changes.ts";
-import { readIntactEntries } from "./snapshot-entries.ts";
+import { readIntactEntries, hasEndLine } from "./snapshot-entries.ts";
 import { clusterOfSnapshot } from "./snapshot.ts";
 import { textDifference } from "./unified.ts";
 
@@ -15,8 +15,10 @@ export function snapshotDifference(path: string, before: string, after: string):
   const cluster = clusterOfSnapshot(after) ?? "";
   const oldCluster = clusterOfSnapshot(before) ?? cluster;
   const renamed = oldCluster === cluster ? "" : `renamed cluster\n- ${escapeControls(oldCluster)}\n+ ${cluster}\n`;
-  const changes = old === undefined ? "" : renamed + printChanges(old, readIntactEntries(after) ?? []);
+  const format =
+    before === "" || hasEndLine(before) ? "" : "updated the format, which is that of mesosc 0.12 or earlier\n";
+  const changes = old === undefined ? "" : format + renamed + printChanges(old, readIntactEntries(after) ?? []);
   if (changes !== "") return changes;
-  const problem = `${path} was edited or has a merge conflict, so its lines are compared instead of its nodes`;
+  const problem = `${path} was edited, is cut off or has a merge conflict, so its lines are compared instead of its nodes`;
   return `${problem}\n${textDifference(path, before, after, 0)}`;
 }

@@ -13,20 +13,22 @@
 //     link /var/lib/zookeeper/myid
 //       -> /etc/zookeeper/conf/myid
 //
+// A large cluster has lines such as `node a1 at 192.0.2.21 in all agents, rack = a`, and its sections name those sets.
 // `|` begins a line of a file, and `->` the target of a link. `{{1}}` is a numbered variable, whose values follow its line.
 // Reading this gives an entry for each node and each of its blocks, such as one for z2 whose content is "2\n".
 import { groupBy } from "../../support/group-by.ts";
 import { memoizeText } from "../../support/memoize.ts";
 import { expandNodes, joinNodeLists, unescapeText, type Host } from "./snapshot-lines.ts";
-import { clusterOfSnapshot, type Entry, type Template } from "./snapshot.ts";
+import { clusterOfSnapshot, type Entry, type Template, endLine, formatLine } from "./snapshot.ts";
+import { allNodes } from "../link/names/name-sets.ts";
 
-const nodePattern = /^node (\S+)(?: at (\S+))?\n/gm;
-const blockPattern = /^(os|partial|service|client|file|link|library) (\S+) ?(.*)\n((?: {2}.*\n)*)/gm;
+const nodePattern = /^node (\S+)(?: at (\S+))?(?: in (.+))?\n/gm;
+const blockPattern = /^(os|partial|allow|service|client|file|link|library) (\S+) ?(.*)\n((?: {2}.*\n)*)/gm;
 
 /** Thrown for text that mesosc doesn't print. */
 class Malformed extends Error {}
 
-/** Undefined if the snapshot was edited in a way that makes its entries unreliable, as a merge conflict does. */
+/** Undefined if the snapshot was edited in a way that makes its entries unreliable, as a merge conflict does, or is cut off. */
 export function readIntactEntries(snapshot: string): readonly Entry[] | undefined {
   try {
     return readEntries(snapshot);
@@ -40,17 +42,19 @@ function expect(isWellFormed: boolean): asserts isWellFormed {
   if (!isWellFormed) throw new Malformed();
 }
 
-/** Returns the nodes in a list such as `{{mesos-agent}}, m[1..3]`. */
+/** Returns the nodes in a list such as `all agents, m[1..3] except a7`. */
 type HostsIn = (list: string) => readonly Host[];
 
 function readEntries(snapshot: string): readonly Entry[] {
   expect(clusterOfSnapshot(snapshot) !== undefined);
-  const [head = "", ...texts] = joinNodeLists(snapshot.slice(snapshot.indexOf("\n"))).split(/^on /m);
+  const [head = "", ...texts] = joinNodeLists(bodyOf(snapshot)).split(/^on /m);
   const hosts = new Map<string, Host>();
-  for (const [, names = "", at] of matchWhole(head, nodePattern)) {
+  const setsOf = new Map<string, string>();
+  for (const [, names = "", at, sets = ""] of matchWhole(head, nodePattern)) {
     for (const [name, address] of pairUp(expandNodes(names), at)) {
       expect(!hosts.has(name));
       hosts.set(name, { name, address });
+      setsOf.set(name, sets);
     }
   }
   const sections = texts.map((text) => {
@@ -58,18 +62,28 @@ function readEntries(snapshot: string): readonly Entry[] {
     return { list, blocks: matchWhole(text.slice(list.length), blockPattern) };
   });
   const blocks = sections.flatMap(({ list, blocks: own }) => own.map((block) => ({ list, block })));
-  const services = groupBy(blocks, ({ block: [, kind, name] }) => (kind === "service" ? `{{${name}}}` : ""));
-  const hostsIn: HostsIn = memoizeText((list) =>
+  const memberships = [
+    ...[...setsOf].flatMap(([node, sets]) => [allNodes, ...sets.split(", ")].map((set) => ({ set, node }))),
+    // Before format 2, `{{mesos-agent}}` stood for the nodes of that service.
+    ...blocks.flatMap(({ list, block: [, kind, name] }) =>
+      kind === "service" && !hasEndLine(snapshot)
+        ? expandNodes(list).map((node) => ({ set: `{{${name}}}`, node }))
+        : [],
+    ),
+  ];
+  const sets = groupBy(memberships, ({ set }) => set || undefined);
+  const hostsNamed = (list: string): readonly Host[] =>
     expandNodes(list)
-      .flatMap(
-        (item) => (item === "" ? undefined : services.get(item))?.flatMap((each) => expandNodes(each.list)) ?? item,
-      )
+      .flatMap((item) => sets.get(item)?.map(({ node }) => node) ?? item)
       .map((name) => {
         const host = hosts.get(name);
         expect(host !== undefined);
         return host;
-      }),
-  );
+      });
+  const hostsIn: HostsIn = memoizeText((list) => {
+    const [included = "", excluded] = list.split(/(?<![=,]) except /);
+    return [...new Set(hostsNamed(included)).difference(new Set(excluded === undefined ? [] : hostsNamed(excluded)))];
+  });
 
   // A node has each file only once.
   for (const same of groupBy(blocks, ({ block: [, kind, name] }) => `${kind} ${name}`).values()) {
@@ -81,13 +95,26 @@ function readEntries(snapshot: string): readonly Entry[] {
     kind: "node",
     name: "",
     details: host.address ?? "",
-    content: "",
+    content: setsOf.get(host.name) ?? "",
   }));
   for (const { list, block } of blocks) {
     const templateOf = readBlock(block, hostsIn);
     for (const host of hostsIn(list)) entries.push(templateOf(host)(host));
   }
   return entries;
+}
+
+/** Snapshots of mesosc 0.12 and earlier have none, so nothing proves that they are complete. */
+export function hasEndLine(snapshot: string): boolean {
+  return snapshot.startsWith(`\n${formatLine}\n`, snapshot.indexOf("\n"));
+}
+
+/** The text after the title, without the lines that frame it. */
+function bodyOf(snapshot: string): string {
+  const text = snapshot.slice(snapshot.indexOf("\n"));
+  if (!hasEndLine(snapshot)) return text;
+  expect(text.trimEnd().endsWith(`\n${endLine}`));
+  return text.slice(formatLine.length + 1, text.lastIndexOf(endLine));
 }
 
 /** The matches of `pattern`, between which there may only be empty lines. */

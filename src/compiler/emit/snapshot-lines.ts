@@ -1,8 +1,9 @@
 // The lines of a snapshot. Merges contents that differ only in values such as an address, so that their common text appears once.
 import { groupBy } from "../../support/group-by.ts";
 import { memoizeText } from "../../support/memoize.ts";
-import { collapseRanges } from "../link/names/collapse-ranges.ts";
+import { collapseRanges, compareNames } from "../link/names/collapse-ranges.ts";
 import { expandPattern } from "../link/names/patterns.ts";
+import { selectionOf, type NodeSets, type Terms } from "../link/names/name-sets.ts";
 
 export interface Host {
   readonly name: string;
@@ -103,25 +104,19 @@ export function printNodes(start: string, nodes: readonly string[]): readonly st
 
 export type PrintNodes = typeof printNodes;
 
-/** The names of fewer nodes are easier to read. */
-const smallestGroup = 10;
-
-/** Like `printNodes`, but with a variable for all nodes of a service, so that a new agent changes one list instead of many. */
-export function abbreviateNodes(services: readonly (readonly [name: string, nodes: readonly string[]])[]): PrintNodes {
-  const groups = services
-    .filter(([, own]) => own.length >= smallestGroup)
-    .sort(([left, leftNodes], [right, rightNodes]) => rightNodes.length - leftNodes.length || (left < right ? -1 : 1));
+/** Like `printNodes`, but with the names of `sets`, so that a new agent changes one line instead of many lists. */
+export function abbreviateNodes(sets: NodeSets): PrintNodes {
   return (start, nodes) => {
-    const rest = new Set(nodes);
-    const variables: string[] = [];
-    for (const [service, own] of groups) {
-      if (!own.every((node) => rest.has(node))) continue;
-      variables.push(`{{${service}}}`);
-      for (const node of own) rest.delete(node);
-    }
-    if (variables.length === 0) return printNodes(start, nodes);
-    const prefix = `${start} ${variables.join(", ")}`;
-    return rest.size === 0 ? [prefix] : printNodes(`${prefix},`, [...rest]);
+    const { except, ...selection } = selectionOf(nodes, sets);
+    const print = (prefix: string, terms: Terms): readonly string[] => {
+      if (terms.sets.length === 0) return printNodes(prefix, terms.nodes.toSorted(compareNames));
+      const named = `${prefix} ${terms.sets.join(", ")}`;
+      return terms.nodes.length === 0 ? [named] : printNodes(`${named},`, terms.nodes.toSorted(compareNames));
+    };
+    const [first = "", ...more] = print(start, selection);
+    if (except === undefined) return [first, ...more];
+    // Only the last list can have several lines.
+    return more.length === 0 ? print(`${first} except`, except) : printNodes(start, nodes);
   };
 }
 

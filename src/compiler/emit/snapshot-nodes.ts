@@ -4,10 +4,15 @@ import { compareNames } from "../link/names/collapse-ranges.ts";
 import { readFacts, type Facts } from "./snapshot-facts.ts";
 import { unescapeText, type Host } from "./snapshot-lines.ts";
 import type { Entry } from "./snapshot.ts";
+import { allNodes, nameNodes, type NameNodes } from "../link/names/name-sets.ts";
 
 export interface SnapshotNode {
   readonly host: Host;
   readonly os: string | undefined;
+  /** The named sets that it is in, such as `all agents` and `rack = a`. */
+  readonly sets: readonly string[];
+  /** The cluster file's `allow` comments for changes. */
+  readonly consents: readonly string[];
   /** The facts about each service, which include its version. */
   readonly services: ReadonlyMap<string, Facts>;
   readonly clients: ReadonlyMap<string, Facts>;
@@ -26,6 +31,8 @@ export interface NodePairing {
   readonly removed: readonly SnapshotNode[];
   readonly added: readonly SnapshotNode[];
   readonly kept: readonly Kept[];
+  /** Uses the sets of the later snapshot. */
+  readonly nameNodes: NameNodes;
 }
 
 /** A new name with the address of a removed node is a renamed node. */
@@ -41,7 +48,15 @@ export function pairNodes(before: readonly Entry[], after: readonly Entry[]): No
     else kept.push({ before: earlier, after: node });
   }
   const paired = new Set(kept.map((pair) => pair.before));
-  return { removed: gone.filter((node) => !paired.has(node)), added, kept };
+  const memberships = [...fresh].flatMap(([node, { sets }]) => [allNodes, ...sets].map((set) => ({ set, node })));
+  const groups = groupBy(memberships, ({ set }) => set);
+  const sets = new Map(Array.from(groups, ([set, own]) => [set, new Set(own.map(({ node }) => node))]));
+  return {
+    removed: gone.filter((node) => !paired.has(node)),
+    added,
+    kept,
+    nameNodes: (names) => nameNodes(names, sets),
+  };
 }
 
 function groupNodes(all: readonly Entry[]): ReadonlyMap<string, SnapshotNode> {
@@ -56,6 +71,8 @@ function toNode(entries: readonly [Entry, ...Entry[]]): SnapshotNode {
   return {
     host: entries[0].host,
     os: entries.find(({ kind }) => kind === "os")?.name,
+    sets: entries.find(({ kind }) => kind === "node")?.content.match(/[^, ][^,]*/g) ?? [],
+    consents: entries.filter(({ kind }) => kind === "allow").map(({ name }) => name),
     services: new Map(
       services.map(({ name, details, content }) => [name, readFacts(`version: ${details}\n${content}`)]),
     ),

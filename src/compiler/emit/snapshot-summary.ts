@@ -1,11 +1,12 @@
 // Summarizes the differences between two snapshots in the terms of the cluster: nodes, addresses, services, roles and clients.
-import { groupBy } from "../../support/group-by.ts";
-import { collapseRanges, joinNames } from "../link/names/collapse-ranges.ts";
+import { groupBy, without } from "../../support/group-by.ts";
+import { collapseRanges } from "../link/names/collapse-ranges.ts";
 import type { Facts } from "./snapshot-facts.ts";
 import { findPlacements, type Kept, type NodePairing, type SnapshotNode } from "./snapshot-nodes.ts";
+import type { NameNodes } from "../link/names/name-sets.ts";
 
 export function summarize(pairing: NodePairing): readonly string[] {
-  const { removed, added, kept } = pairing;
+  const { removed, added, kept, nameNodes } = pairing;
   const before = [...removed, ...kept.map((node) => node.before)];
   const after = [...added, ...kept.map((node) => node.after)];
   const lacksFacts = before.some(({ services }) => services.values().some(hasOnlyVersion));
@@ -15,8 +16,9 @@ export function summarize(pairing: NodePairing): readonly string[] {
     ...describeNodes("added", added),
     ...describeHosts(kept),
     ...describePlacements(pairing),
-    ...describeSoftware(kept),
+    ...describeSoftware(kept, nameNodes),
     ...(lacksFacts ? [] : describeClients(before, after)),
+    ...describeConsents(before, after),
   ];
 }
 
@@ -57,7 +59,7 @@ function describeHosts(nodes: readonly Kept[]): readonly string[] {
 /** `marathon: moved from m1 to m3`. The lines about added and removed nodes already name their services. */
 function describePlacements(pairing: NodePairing): readonly string[] {
   const wholeNodes = new Set([...pairing.removed, ...pairing.added]);
-  const list = (nodes: readonly SnapshotNode[]): string => joinNames(nodes.map(({ host }) => host.name));
+  const list = (nodes: readonly SnapshotNode[]): string => pairing.nameNodes(nodes.map(({ host }) => host.name));
   return findPlacements(pairing).flatMap(({ service, left, joined }) => {
     if ([...left, ...joined].every((node) => wholeNodes.has(node))) return [];
     if (joined.length === 0) return `${service}: removed from ${list(left)}`;
@@ -73,7 +75,7 @@ function describePlacements(pairing: NodePairing): readonly string[] {
   });
 }
 
-function describeSoftware(nodes: readonly Kept[]): readonly string[] {
+function describeSoftware(nodes: readonly Kept[], nameNodes: NameNodes): readonly string[] {
   const changes = nodes.flatMap(({ before, after }) => {
     const services = [...after.services].flatMap(([service, to]) => {
       const from = before.services.get(service) ?? to;
@@ -82,11 +84,15 @@ function describeSoftware(nodes: readonly Kept[]): readonly string[] {
     });
     const os =
       before.os === undefined || before.os === after.os ? [] : [`os: changed from ${before.os} to ${after.os}`];
-    return [...os, ...services].map((text) => ({ node: after.host.name, text }));
+    const sets = [
+      ...without(before.sets, after.sets).map((set) => `${set}: no longer applies`),
+      ...without(after.sets, before.sets).map((set) => `${set}: now applies`),
+    ];
+    return [...os, ...sets, ...services].map((text) => ({ node: after.host.name, text }));
   });
   return Array.from(
     groupBy(changes, ({ text }) => text),
-    ([text, same]) => `${text} on ${joinNames(same.map(({ node }) => node))}`,
+    ([text, same]) => `${text} on ${nameNodes(same.map(({ node }) => node))}`,
   );
 }
 
@@ -101,6 +107,14 @@ function describeClients(before: readonly SnapshotNode[], after: readonly Snapsh
     const verb = from === undefined ? "added" : "removed";
     return `client ${name}: ${verb}, with path ${facts.get("path")} in ensemble ${facts.get("ensemble")}`;
   });
+}
+
+function describeConsents(before: readonly SnapshotNode[], after: readonly SnapshotNode[]): readonly string[] {
+  const [old = [], fresh = []] = [before, after].map((nodes) => [
+    ...new Set(nodes.flatMap(({ consents }) => consents)),
+  ]);
+  const describe = (verb: string) => (consent: string) => `allow comment for ${consent.replace(/:.*/, "")}: ${verb}`;
+  return [...without(old, fresh).map(describe("removed")), ...without(fresh, old).map(describe("added"))];
 }
 
 function describeFacts(subject: string, from: Facts, to: Facts, keys: readonly string[]): readonly string[] {

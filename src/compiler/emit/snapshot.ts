@@ -14,23 +14,29 @@ import {
   escapeText,
   generalize,
   mergeLines,
-  printNodes,
   shapeOf,
   type Host,
   type PrintNodes,
 } from "./snapshot-lines.ts";
+import { allNodes, type NodeSets } from "../link/names/name-sets.ts";
 
 const title = "# mesosc snapshot of cluster ";
+
+/** The second and the last line. The first announces the other, so that a truncated file isn't taken for an earlier format. */
+export const [formatLine, endLine] = ["format 2", "end of snapshot"];
+
+/** The names of fewer nodes are easier to read than the name of their set. */
+const smallestSet = 10;
 
 export interface Entry {
   readonly host: Host;
   /** A snapshot of only some nodes has the line `partial snapshot`. */
-  readonly kind: "node" | "os" | "partial" | "service" | "client" | "file" | "link" | "library";
+  readonly kind: "node" | "os" | "partial" | "allow" | "service" | "client" | "file" | "link" | "library";
   /** A name or a path, escaped. */
   readonly name: string;
   /** The address of a node, the version of a service, or the mode and owner of a file. */
   readonly details: string;
-  /** The text of a file, the target of a link, or the facts about a service or a client. */
+  /** The text of a file, the target of a link, the facts about a service or a client, or the sets that a node is in. */
   readonly content: string;
   /** The service or bundle that the entry is listed under. Undefined if it has none or several, or was read from a snapshot. */
   readonly service?: string | undefined;
@@ -54,11 +60,13 @@ interface Block {
 
 /** With `selected`, has only those nodes. */
 export function printSnapshot(trees: ClusterTrees, selected?: ReadonlySet<string>): string {
-  return printEntries(escapeText(trees.cluster), collectEntries(trees, selected));
+  const own = Array.from(trees.nodeSets(), ([name, nodes]) => [name, selected?.intersection(nodes) ?? nodes] as const);
+  const sets = new Map(own.filter(([, nodes]) => nodes.size >= smallestSet));
+  return printEntries(escapeText(trees.cluster), collectEntries(trees, selected), sets);
 }
 
 /** The order of the nodes in `all` doesn't matter, and so neither does the order of their declarations. */
-function printEntries(cluster: string, all: readonly Entry[]): string {
+function printEntries(cluster: string, all: readonly Entry[], sets: NodeSets): string {
   const byNode = groupBy(all, ({ host }) => host.name);
   const sorted = [...byNode.keys()].sort(compareNames).flatMap((name) => byNode.get(name) ?? []);
   const hosts = sorted.filter(({ kind }) => kind === "node").map(({ host }) => host);
@@ -67,28 +75,41 @@ function printEntries(cluster: string, all: readonly Entry[]): string {
   const variants = [...groupBy(withCommonPaths(entries), headingOf).values()].flatMap((same) => [
     ...groupBy(same, ({ content }) => shape(content)).values(),
   ]);
-  const services = groupBy(
-    entries.filter(({ kind }) => kind === "service"),
-    ({ name }) => name,
-  );
-  const printList = abbreviateNodes(Array.from(services, ([name, own]) => [name, own.map(({ host }) => host.name)]));
+  const printList = abbreviateNodes(sets);
   const blocks = variants
     .map((same) => blockOf(same, printList))
     .sort((left, right) => (left.order < right.order ? -1 : 1));
-  const rows = hosts.map(({ name, address }) => (address === undefined ? [name] : [name, address]));
   const lines = [
     `${title}${cluster}`,
+    formatLine,
     "",
-    ...groupBy(rows, (row) => row.length)
-      .values()
-      .flatMap(collapseRanges)
-      .map((row) => `node ${row.join(" at ")}`),
+    ...printHosts(hosts, sets),
     ...blocks.flatMap((block, index) => [
       ...(isSameSection(block, blocks[index - 1]) ? [] : ["", ...block.start]),
       ...block.lines,
     ]),
+    "",
+    endLine,
   ];
   return `${lines.join("\n")}\n`;
+}
+
+/** `node a[1..20] at 10.0.1.[1..20] in all agents, rack = a` */
+function printHosts(hosts: readonly Host[], sets: NodeSets): readonly string[] {
+  const memberships = [...sets].flatMap(([set, nodes]) =>
+    set === allNodes ? [] : Array.from(nodes, (node) => ({ set, node })),
+  );
+  const setsOf = groupBy(memberships, ({ node }) => node);
+  const tailOf = ({ name }: Host): string =>
+    setsOf
+      .get(name)
+      ?.map(({ set }) => set)
+      .join(", ") ?? "";
+  return [...groupBy(hosts, (host) => `${host.address === undefined} ${tailOf(host)}`).values()].flatMap((same) => {
+    const rows = same.map(({ name, address }) => (address === undefined ? [name] : [name, address]));
+    const tail = tailOf(same[0]);
+    return collapseRanges(rows).map((row) => `node ${row.join(" at ")}${tail && ` in ${tail}`}`);
+  });
 }
 
 /** A section lists its nodes once, so that a new node changes one line for each section instead of one for each file. */
@@ -140,7 +161,15 @@ function entriesOf(tree: NodeTree, host: Host, shown: (file: TreeFile) => string
   const clients = (record.services.find((service) => service.clients !== undefined)?.clients ?? []).map((client) =>
     entry("client", client.name, "", printClientFacts(client), "~clients"),
   );
-  return [entry("node", "", host.address), entry("os", os), ...services, ...clients, ...files.map(fileEntry)];
+  const consents = (record.services[0]?.consents ?? []).map((consent) => entry("allow", consent, "", "", "~consents"));
+  return [
+    entry("node", "", host.address),
+    entry("os", os),
+    ...services,
+    ...clients,
+    ...consents,
+    ...files.map(fileEntry),
+  ];
 }
 
 /** The link that disables mesos-master on an agent is listed under mesos-agent, whose package installs both. */
@@ -185,9 +214,8 @@ function blockOf(entries: readonly [Entry, ...Entry[]], printList: PrintNodes): 
     service,
     order: [service, isFact ? "" : name, headingOf(first), shapeOf(content)].join("\n"),
     nodes,
-    // The section of a service defines the abbreviation for its nodes.
     get start() {
-      return (kind === "service" ? printNodes : printList)("on", nodes);
+      return printList("on", nodes);
     },
     lines: [...(isFact ? [] : [""]), headingOf(first), ...body, ...ending],
   };

@@ -24,6 +24,7 @@ import { listFixedSettings } from "./fixed-settings.ts";
 import { collectDrafts, type InstalledService } from "./node-drafts.ts";
 import { renderOrReuse, type LatestFiles } from "./render-file.ts";
 import type { ClusterTrees, NodeTree } from "./tree.ts";
+import { nodeSetsOf } from "../link/nodes/node-sets.ts";
 
 /** Each node is generated when the caller's loop reaches it, so the trees of a large cluster needn't fit in memory together. */
 export function generate(cluster: CheckedCluster): ClusterTrees {
@@ -31,6 +32,7 @@ export function generate(cluster: CheckedCluster): ClusterTrees {
   return {
     cluster: cluster.name,
     nodeNames: cluster.nodes.map(({ name }) => name),
+    nodeSets: () => nodeSetsOf(cluster),
     certificateDirectory: usesCertificates ? cluster.certificates.root : undefined,
     *nodes() {
       const cache = createCache();

@@ -4,6 +4,7 @@ import type { NodeRecord } from "../record/record.ts";
 import type { Text } from "../../support/secret.ts";
 import type { Origin } from "../model/cluster.ts";
 import type { UnitSection } from "../targets/directives.ts";
+import type { NodeSets } from "../link/names/name-sets.ts";
 
 /** One file or symbolic link of a node's tree. */
 export interface TreeFile {
@@ -131,6 +132,7 @@ export interface ClusterTrees {
   readonly cluster: string;
   /** The names of all nodes, in the order of the cluster file. */
   readonly nodeNames: readonly string[];
+  nodeSets(): NodeSets;
   /** An absolute path, which the output directory must not contain. Undefined unless a role has `tls = true`. */
   readonly certificateDirectory?: string | undefined;
   nodes(): Iterable<NodeTree>;

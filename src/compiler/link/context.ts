@@ -28,6 +28,8 @@ export interface LinkContext extends Pick<Findings, "report" | "note"> {
   readonly cluster: { readonly name: string; readonly span: Span; readonly block: Block };
   /** `--as mesos=1.11.0`: versions that override the cluster file, by product name. */
   readonly versions: ReadonlyMap<string, Version>;
+  /** The files of the complete cluster that this one amends, if there is one. */
+  readonly baseSources: ReadonlySet<Source> | undefined;
   /** Filled in while the roles are linked. */
   readonly precedence: Precedence;
 }

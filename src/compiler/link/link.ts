@@ -93,6 +93,7 @@ interface LinkInput extends Required<ClusterFileSyntax> {
 /** The declarations, before any value is resolved. */
 interface Names {
   readonly amendments: Amendments;
+  readonly inheritance: Inheritance | undefined;
   /** The files with all amendments applied. */
   readonly amendedFiles: readonly FileSyntax[];
   readonly declarations: Declarations;
@@ -149,7 +150,11 @@ export function link(
   validateRemaining(input, names, infrastructure, workloads);
 
   // 6. Build the model, and add the settings that depend on other roles or on clients.
-  const cluster = { ...buildCluster(declarations, infrastructure, workloads), platforms: targets.platforms };
+  const cluster = {
+    ...buildCluster(declarations, infrastructure, workloads),
+    platforms: targets.platforms,
+    daemons: targets.daemons,
+  };
   deriveDependentSettings(cluster, infrastructure.context);
 
   // 7. Improve the diagnostics and list the secrets. This comes last, because step 6 still reads values and certificates.
@@ -166,7 +171,7 @@ export function link(
     nodeLookups: resolver.nodeLookups(),
     includes,
     amendments,
-    inheritance: inheritanceOf(files, includes, amendments),
+    inheritance: names.inheritance,
   };
 }
 
@@ -180,12 +185,13 @@ function collectNames({ files, mainSource, includes, targets, findings }: LinkIn
   // Uses come from the original files, so a variable counts as used even if an amendment replaces its only use.
   const uses = collectUses(files);
   recordUses(uses, declarations, findings);
-  return { amendments, amendedFiles, declarations, clusterName, clusterSpan, uses };
+  const inheritance = inheritanceOf(files, includes, amendments);
+  return { amendments, inheritance, amendedFiles, declarations, clusterName, clusterSpan, uses };
 }
 
 function linkInfrastructure(
   { mainSource, targets, host, findings }: LinkInput,
-  { amendments, amendedFiles, declarations, clusterName, clusterSpan, uses }: Names,
+  { amendments, inheritance, amendedFiles, declarations, clusterName, clusterSpan, uses }: Names,
 ): Infrastructure {
   const { report, note } = findings;
   const resolver = createResolver(clusterName, declarations, host, findings);
@@ -215,6 +221,7 @@ function linkInfrastructure(
     resolvePath: (path, from) => host.resolvePath?.(path, from) ?? path,
     cluster,
     versions: host.versions ?? new Map(),
+    baseSources: inheritance?.base && inheritance.sources,
     precedence: new Map(),
   };
   return { nodes, certificateSettings, context };

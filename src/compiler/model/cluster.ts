@@ -45,6 +45,14 @@ export interface Cluster {
   readonly install?: boolean;
   /** All known operating systems, for advice that names a different one. */
   readonly platforms?: Targets["platforms"];
+  /** All known daemons, for the services of an earlier state. */
+  readonly daemons?: Targets["daemons"];
+  /** Set if the cluster file has errors, so that roles or nodes may be missing. */
+  readonly isPartial?: true;
+  /** The `allow` comments for changes, by `consentOf`. Undefined if there are none. */
+  readonly consents?: readonly string[] | undefined;
+  /** Only if the cluster file reads secrets: the same cluster, with a placeholder that names the secret in place of each value. */
+  readonly withoutSecrets?: (() => Cluster | undefined) | undefined;
 }
 
 /** The cluster's `ssh { … }`. No value contains anything that `ssh`, a shell or Ansible would expand. */

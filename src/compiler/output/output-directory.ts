@@ -20,6 +20,7 @@ import { defaultOutputDirectory, defaultOutputOf, linkedBuiltinTargets } from ".
 import { openOutput, readBaseline, toHistory, type OpenedOutput, type RecoverNode } from "./read-output.ts";
 import { UsageError, type CliContext } from "../cli-context.ts";
 import { locationOf } from "./output-location.ts";
+import { isForExampleHosts } from "../emit/manifest.ts";
 
 export interface OutputDirectory {
   /** The path as typed. */
@@ -88,10 +89,17 @@ export function rejectOtherOutput(output: OutputDirectory, analysis: Analysis): 
   // A cluster file with errors of its own may lack its name.
   const cluster = analysis.valid?.name;
   if (cluster === undefined) return;
-  const found = compiled.manifest?.cluster ?? cluster;
-  if (found !== cluster)
+  const found = otherOwner(compiled, cluster);
+  if (found !== undefined)
     throw new OutputError(outputProblem(otherCluster, { directory: compiled.shown, found, cluster }));
   requireCluster(state, compiled.shown, cluster);
+}
+
+/** The cluster whose files are in the directory, if this one must not replace them. */
+export function otherOwner({ manifest }: OpenedOutput, cluster: string): string | undefined {
+  return manifest === undefined || manifest.cluster === cluster || isForExampleHosts(manifest)
+    ? undefined
+    : manifest.cluster;
 }
 
 /**

@@ -88,6 +88,8 @@ export const readServiceRecord = fields.objectOf({
   access: fields.optional(fields.mapOf(fields.mapOf(readRecordText))),
   ensembles: fields.optional(fields.mapOf(fields.readString)),
   aliasedServers: fields.optional(fields.listOf(fields.readString)),
+  consents: fields.optional(fields.listOf(fields.readString)),
+  references: fields.optional(fields.mapOf(fields.readString)),
   joined: fields.optional(fields.readInteger),
 });
 

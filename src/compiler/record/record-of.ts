@@ -4,7 +4,7 @@
 // on one node, and its layout is the data on its packaging.
 import { aliasedServers, ensemblesAt, originalName, serverAddress } from "../model/clients/zk-state.ts";
 import { zkUses } from "../model/clients/zk-uses.ts";
-import { featureOf, membersOn, type Cluster, type Member, type Node } from "../model/cluster.ts";
+import { featureOf, membersOn, type Cluster, type Member, type Node, membersOf } from "../model/cluster.ts";
 import { environmentOf } from "../model/java/java-environment.ts";
 import { launchOf } from "../model/launch.ts";
 import { unitSettingsOf } from "../model/unit-directives.ts";
@@ -17,12 +17,14 @@ import { peerCredentialsIn } from "./peer-credentials.ts";
 import type { ClusterRecord, NodeRecord, RecordValue, ServiceRecord } from "./record.ts";
 import { serverLineOf } from "./server-address.ts";
 import { serverKey } from "./server-line.ts";
-import { contentValue, settingValue } from "./value.ts";
+import { contentValue, settingValue, isSecret, isServerList } from "./value.ts";
 import { limitKeys, limitNames } from "../targets/service-limits.ts";
 import type { LayoutFacts } from "../targets/target.ts";
 import { memoize } from "../../support/memoize.ts";
-import { trustedCas } from "./tls-stores.ts";
+import { trustedCas, storeFiles } from "./tls-stores.ts";
 import { defaultVariable } from "../model/default-variables.ts";
+import { referencesIn } from "./references.ts";
+import { roleTitle } from "../model/role-title.ts";
 
 /** Accepts a cluster with errors, and omits the invalid parts. */
 export function recordOf(cluster: Cluster): ClusterRecord {
@@ -38,7 +40,15 @@ export function nodeRecord(cluster: Cluster, node: Node): NodeRecord {
       // disabled. The record has them as one string, so that a change is compared and shown like any other setting.
       const off = layoutOf(member)?.switchedOff?.filter((name) => !running.includes(name));
       const service = serviceRecord(member, off?.join(" "));
-      return service && withClients(withEnsembles(service, member, cluster), member.role, cluster);
+      if (service === undefined) return undefined;
+      const { consents } = cluster;
+      const references = referencesOf(member, service, cluster);
+      const own = {
+        ...withEnsembles(service, member, cluster),
+        ...(consents && { consents }),
+        ...(references && { references }),
+      };
+      return withClients(own, member.role, cluster);
     })
     .filter((service) => service !== undefined);
   return {
@@ -48,6 +58,28 @@ export function nodeRecord(cluster: Cluster, node: Node): NodeRecord {
     services,
   };
 }
+
+/** The keys of `tls = true` are left out, because they are renewed under the same names. */
+function referencesOf(member: Member, service: ServiceRecord, cluster: Cluster): ServiceRecord["references"] {
+  if (cluster.withoutSecrets === undefined) return undefined;
+  const issued = featureOf(member, "tls") === undefined ? new Set() : storeFiles(member.role.target);
+  const settings = Object.entries({ ...service.options, ...service.environment });
+  if (!settings.some(([name, value]) => !issued.has(name) && hasSecret(value))) return undefined;
+
+  const withheld = cluster.withoutSecrets();
+  const namesake = withheld && membersByName(withheld).get(`${member.node.name} ${roleTitle(member.role)}`);
+  const record = namesake && serviceRecord(namesake);
+  const references = Object.entries((record && referencesIn(record)) ?? {}).filter(([name]) => !issued.has(name));
+  return references.length === 0 ? undefined : Object.fromEntries(references);
+}
+
+function hasSecret(value: RecordValue): boolean {
+  return isSecret(isServerList(value) ? value.login : value);
+}
+
+const membersByName = memoize(
+  ({ roles }: Cluster) => new Map(membersOf(roles).map((each) => [`${each.node.name} ${roleTitle(each.role)}`, each])),
+);
 
 function withEnsembles(service: ServiceRecord, member: Member, cluster: Cluster): ServiceRecord {
   const uses = zkUses(member.role).flatMap(({ key, purpose, servers = [], members }) => {

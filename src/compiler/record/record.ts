@@ -123,6 +123,10 @@ export interface ServiceRecord {
   readonly ensembles?: Readonly<Record<string, string>> | undefined;
   /** The servers of that ensemble, if it is external and the option lists an alias. Like `ensembles`, it is not a setting. */
   readonly aliasedServers?: readonly string[] | undefined;
+  /** The cluster file's `allow` comments for changes, by `consentOf`. They are not settings, and earlier records lack them. */
+  readonly consents?: readonly string[] | undefined;
+  /** By option or variable: the secrets that it is made of, such as `env:A env:B`. Not a setting, and earlier records lack it. */
+  readonly references?: Readonly<Record<string, string>> | undefined;
   /** Only in the state file: 1 for the first server that joined a running ensemble, 2 for the next, and so on. */
   readonly joined?: number | undefined;
 }

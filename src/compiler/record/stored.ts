@@ -91,6 +91,8 @@ export function storedService(service: ServiceRecord, digestOf: DigestOf): objec
       service.access && Object.fromEntries(Object.entries(service.access).map(([file, parts]) => [file, all(parts)])),
     ensembles: service.ensembles,
     aliasedServers: service.aliasedServers,
+    consents: service.consents,
+    references: service.references,
     joined: service.joined,
   } satisfies Record<keyof ServiceRecord, unknown>;
 }

@@ -2,6 +2,7 @@
 import { position } from "../text/line-column.ts";
 import type { Source, Span } from "../text/source.ts";
 import type { CommentSyntax, FileSyntax } from "./syntax.ts";
+import { memoize } from "../../support/memoize.ts";
 
 /** The caller validates the code and the reason. */
 export interface Allow {
@@ -18,7 +19,7 @@ export interface Allow {
 export const allowPattern = /^(?:#|\/\/)\s*mesosc\s*:\s*(\S*)[ \t]*(\S*)[ \t]*([^]*)$/;
 
 /** All comments that start with `mesosc:`, in source order. */
-export function findAllows(file: FileSyntax): readonly Allow[] {
+export const findAllows = memoize((file: FileSyntax): readonly Allow[] => {
   const allows: Allow[] = [];
   let next: { readonly comment: CommentSyntax; readonly line: number | undefined } | undefined;
   // Backwards, so that a run of comments needs only one search for the next line with code.
@@ -37,6 +38,17 @@ export function findAllows(file: FileSyntax): readonly Allow[] {
     allows.push(word === "allow" ? allow : { ...allow, instead: word });
   }
   return allows.reverse();
+});
+
+/**
+ * Identifies a comment by its code and a hash (FNV-1a) of its reason: `identity-changed:5d2c01ab`. Moving the comment, or changing
+ * its blanks or the case of its letters, doesn't make it a different one.
+ */
+export function consentOf({ code, reason }: Allow): string {
+  let hash = 0x811c9dc5;
+  for (const character of reason.normalize().toLowerCase().replaceAll(/\s/g, ""))
+    hash = Math.imul(hash ^ (character.codePointAt(0) ?? 0), 0x01000193);
+  return `${code}:${(hash >>> 0).toString(16).padStart(8, "0")}`;
 }
 
 /** If the reason of a comment names some of the `nodes`, it allows a problem on a host only for those nodes. */

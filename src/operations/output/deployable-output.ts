@@ -7,7 +7,7 @@ import { OutputError, outputProblem } from "../../compiler/emit/problem.ts";
 import { requireCluster } from "../../compiler/emit/state-file.ts";
 import type { ClusterTrees } from "../../compiler/generate/tree.ts";
 import type { CheckedCluster } from "../../compiler/model/cluster.ts";
-import { deployedBaseline, type OutputDirectory } from "../../compiler/output/output-directory.ts";
+import { deployedBaseline, type OutputDirectory, otherOwner } from "../../compiler/output/output-directory.ts";
 import { plainOutput } from "../../compiler/output/write-output.ts";
 import { UsageError } from "../../compiler/cli-context.ts";
 import { SecretDigest } from "../../support/secret.ts";
@@ -23,9 +23,9 @@ import { fileDigestsOf } from "./node-trees.ts";
 /** For commands that change the hosts before they write the directory. */
 export function requireOwnOutput({ compiled, state }: OutputDirectory, { name: cluster }: CheckedCluster): void {
   requireCluster(state, compiled.shown, cluster);
-  const owningCluster = compiled.manifest?.cluster ?? cluster;
-  if (owningCluster === cluster) return;
-  const problem = outputProblem(otherCluster, { directory: compiled.shown, found: owningCluster, cluster });
+  const found = otherOwner(compiled, cluster);
+  if (found === undefined) return;
+  const problem = outputProblem(otherCluster, { directory: compiled.shown, found, cluster });
   const help = "give each cluster its own output directory with -o; after a rename, run `mesosc apply --set adopt=all`";
   throw new OutputError({ ...problem, help });
 }

@@ -5,7 +5,6 @@
 //
 // schedule.ts finds the changes and orders their steps, and verdict.ts decides whether they are blocked. This file adds the rest.
 import type { Subject } from "../../compiler/analysis.ts";
-import type { Finding } from "../../compiler/checks/check.ts";
 import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
 import type { CheckedCluster } from "../../compiler/model/cluster.ts";
 import type { ClusterRecord } from "../../compiler/record/record.ts";
@@ -28,6 +27,8 @@ import type { TimedAction, Risk, Step } from "./steps/step.ts";
 import type { Strategy } from "./strategy/strategy.ts";
 import { unreachableHosts, type UnreachableHost } from "./unreachable-hosts.ts";
 import { judgeChange, scheduleOf } from "./verdict.ts";
+import { nodeNamer } from "../../compiler/link/nodes/node-sets.ts";
+import type { NameNodes } from "../../compiler/link/names/name-sets.ts";
 
 export interface Plan {
   readonly nodes: {
@@ -56,9 +57,11 @@ export interface Plan {
   readonly clients: readonly ClientChange[];
   /** Manual actions outside the cluster file, such as reconfiguring clients. They are only advice, and block nothing. */
   readonly outside: readonly TimedAction[];
-  /** The findings that the operator has to review: the errors, which block the plan, and the data that the rollout moves. */
+  /** The findings that the operator has to review: the errors, which block the plan, and the warnings about its order. */
   readonly decisions: readonly Diagnostic[];
   readonly notCompared: readonly NotCompared[];
+  /** Names nodes as the cluster file does. */
+  readonly nameNodes: NameNodes;
 }
 
 /** Without `digestFiles`, only settings are compared. */
@@ -104,18 +107,14 @@ export function planChange(
       ...certificates.outside(clients.steps),
       ...clients.outside,
     ],
-    decisions: diagnostics.filter(comparesStates).filter(needsReview),
+    decisions: diagnostics.filter(comparesStates).filter(({ code }) => code.severity !== "information"),
+    nameNodes: nodeNamer(cluster),
     notCompared: [...schedule.notCompared, ...bundles.notCompared],
   };
 }
 
 export function blockingDecisions({ decisions }: Plan): readonly Diagnostic[] {
   return decisions.filter(isError);
-}
-
-/** mesosc.json can raise a notice to a warning. */
-function needsReview({ code, data }: Diagnostic): boolean {
-  return code.severity !== "information" || (data as Finding).isMovedByPlaybook === true;
 }
 
 function affectedNodes(changes: readonly PlannedChange[], bundles: readonly BundleChange[]): Plan["nodes"] {

@@ -1,11 +1,11 @@
 // Judges the change from an earlier state to a cluster. Every command that compares, and the editor, gets its findings here.
 //
-// A finding is an error if it blocks the rollout, and otherwise a notice:
+// A finding is an error if it blocks the rollout, and a warning if the change is only safe in the planned order:
 //
 //     the edit                      the finding                     from
 //     Marathon is renamed           error[state-moved]              compiler/checks/changes
 //     all servers get new hosts     error[way-unsafe]               schedule.ts, which finds no safe order of steps
-//     `dataDir` changes             information[state-moved]        compiler/checks/changes; the rollout moves the data
+//     `dataDir` changes             warning[state-moved]            compiler/checks/changes, and required-order.ts for the steps
 import type { Analysis, Comparison, Review, Subject } from "../../compiler/analysis.ts";
 import { checksOfChanges } from "../../compiler/checks/checks.ts";
 import { comparisonSkipped } from "../../compiler/checks/codes.ts";
@@ -24,6 +24,8 @@ import { listUndecided } from "./changes/undecided.ts";
 import { wayUnsafe } from "./codes.ts";
 import { scheduleChange, type Schedule } from "./schedule.ts";
 import { downtimeBlocker } from "./steps/downtime.ts";
+import { spentConsents } from "./spent-consents.ts";
+import { withRequiredOrder } from "./required-order.ts";
 
 export interface JudgeOptions {
   /** Without it, only settings are compared. */
@@ -42,10 +44,11 @@ export function judgeChange(history: History, subject: Subject, { digestFiles, i
   const { cluster, review } = subject;
   if (cluster === undefined) return review();
   const { record, origin } = history;
+  const spent = record === undefined ? new Set<string>() : spentConsents(record);
   const reviewWith = (findings: readonly Diagnostic[], judged: readonly string[]): Review => {
     const found = [...findings, ...reportUnreadable(history, cluster)].map(atJsonCall);
     // A snapshot is updated before the rollout, which still needs the `allow` comments.
-    const { diagnostics, allowed, valid } = review({ found, judged: origin?.kind === "snapshot" ? [] : judged });
+    const { diagnostics, allowed, valid } = review({ found, spent, judged: origin?.kind === "snapshot" ? [] : judged });
     const withNote = (each: Diagnostic): Diagnostic => withEarlierState(each, history);
     return { diagnostics: diagnostics.map(withNote), allowed: allowed.map(withNote), valid };
   };
@@ -66,7 +69,8 @@ export function judgeChange(history: History, subject: Subject, { digestFiles, i
 
   // 3. Report the values that could have changed the verdict, but weren't compared. A plan lists them itself.
   const skipped = isPlanned === true ? [] : reportUndecided(listUndecided(scheduled, valid, subject.targets), valid);
-  return reviewWith([...findings, ...reassignedData(allowed), ...scheduled.problems, ...skipped], changeCodes);
+  const ordered = withRequiredOrder(findings, scheduled, valid, isPlanned === true);
+  return reviewWith([...ordered, ...reassignedData(allowed), ...scheduled.problems, ...skipped], changeCodes);
 }
 
 function reportUndecided(settings: readonly string[], { span }: Cluster): readonly Diagnostic[] {

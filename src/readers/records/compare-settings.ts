@@ -8,7 +8,8 @@ import type { RecordValue, ServiceRecord } from "../../compiler/record/record.ts
 import { findCounterpart } from "../../compiler/link/roles/option-lookup.ts";
 import { printSettingName, singleSetting, type SettingName } from "./setting-name.ts";
 import { defaultOf, impliedValue, isIdentical, unreadValue } from "../../compiler/record/value.ts";
-import { isSameValue, withHosts, type HostName, normalizeMemoryFlags, listMissingSecrets } from "./compare-values.ts";
+import { isSameValue, withHosts, type HostName, normalizeMemoryFlags } from "./compare-values.ts";
+import { listMissingSecrets } from "../../compiler/record/references.ts";
 
 /** A changed setting. A value is undefined if the setting is unset and has no default. */
 export interface Change extends SettingName {
@@ -23,6 +24,8 @@ export interface NotCompared {
   readonly name: string;
   /** The missing secrets, such as `env:PASSWORD`. Empty if the key is missing instead. */
   readonly missing: readonly string[];
+  /** Set if the setting refers to the same secrets as before, so that only their values may have changed. */
+  readonly isSameReference?: boolean;
 }
 
 export interface ServiceComparison {
@@ -31,7 +34,7 @@ export interface ServiceComparison {
   readonly unknown: readonly UnknownSetting[];
 }
 
-type UnknownSetting = SettingName & Pick<NotCompared, "missing">;
+type UnknownSetting = SettingName & Pick<NotCompared, "missing" | "isSameReference">;
 
 /** Receives the old and the new value of a setting. */
 type Visit = (setting: SettingName, before: RecordValue | undefined, after: RecordValue | undefined) => void;
@@ -59,9 +62,15 @@ export function compareServices(
     if (outcome === "same") return;
     // New CAs show that a keystore or truststore has changed, even if its contents can't be compared.
     const isRotatedStore = hasNewCas && storeFiles(target).has(setting.name);
-    if (outcome === "different" || isRotatedStore)
+    // Without the values, a different secret counts as a different value.
+    const [from, to] = [previous, service].map(({ references = {} }) => getOwn(references, setting.name));
+    const isSameReference = from === undefined || to === undefined ? undefined : from === to;
+    if (outcome === "different" || isRotatedStore || isSameReference === false)
       changes.push({ kind: setting.kind, name: setting.name, before, after });
-    else unknown.push({ ...setting, missing: [before, after].flatMap(listMissingSecrets) });
+    else {
+      const missing = [before, after].flatMap(listMissingSecrets);
+      unknown.push({ ...setting, missing, ...(isSameReference && { isSameReference }) });
+    }
   });
   return { changes, unknown };
 }

@@ -1,22 +1,15 @@
 // Normalizes and compares the recorded values of a setting, which can contain secrets, digests and host names.
-import {
-  differInKnownText,
-  ifKnown,
-  isKnown,
-  isSameText,
-  missingIn,
-  SecretDigest,
-  type Text,
-} from "../../support/secret.ts";
+import { differInKnownText, ifKnown, isKnown, isSameText, SecretDigest, type Text } from "../../support/secret.ts";
 import { certificatesOf } from "../../compiler/record/tls-stores.ts";
 import type { RecordText, RecordValue } from "../../compiler/record/record.ts";
 import { linePartsOf } from "../../compiler/record/server-address.ts";
 import { isList, isRecordText, isUnknownText } from "../../compiler/record/value.ts";
+import { normalizeNumber } from "../../compiler/catalog/types/number.ts";
 
 /** Maps every name and address of a host to one canonical name. */
 export type HostName = (host: string) => string;
 
-/** Undefined if the result depends on a missing secret, or on the missing key of a digest. */
+/** Undefined if the result depends on a missing secret, or on the missing key of a digest. A missing secret equals itself. */
 export function isSameValue(before: RecordValue, after: RecordValue): boolean | undefined {
   if (isRecordText(before) && isRecordText(after)) return isSameRecordText(before, after);
   if (isUnknownText(before) || isUnknownText(after)) return undefined;
@@ -35,20 +28,13 @@ function isSameRecordText(before: RecordText, after: RecordText): boolean | unde
   // A keystore whose private key is missing still contains its certificates, and a new one proves a change.
   if (isSame === undefined && isKnown(before) && hasNewCertificate(before, after)) return false;
   if (isSame === undefined && differInKnownText(before, after)) return false;
-  // The records were made at different times, so a missing secret may have changed even though its name is the same.
-  return isSame === true && !isKnown(before) ? undefined : isSame;
+  return isSame;
 }
 
 /** False if either text has no certificates. */
 function hasNewCertificate(before: Text, after: Text): boolean {
   const isNew = (certificate: string): boolean => certificatesOf(before)?.includes(certificate) === false;
   return certificatesOf(after)?.some(isNew) === true;
-}
-
-export function listMissingSecrets(value: RecordValue | undefined): readonly string[] {
-  if (value === undefined) return [];
-  const texts = listParts(value).filter((part): part is Text => !(part instanceof SecretDigest));
-  return texts.flatMap((text) => missingIn(text));
 }
 
 /** The strings of a value, in canonical order. */
@@ -58,7 +44,7 @@ function listParts(value: RecordValue): readonly RecordText[] {
   if ("host" in value) return linePartsOf(value);
   if ("parts" in value)
     return Object.entries(value.parts)
-      .map(([name, text]) => `${name}:${text}`)
+      .map(([name, text]) => `${name}:${normalizeNumber(text)}`)
       .sort();
   const { path = "", servers, login } = value;
   return login === undefined ? [path, ...servers] : [path, ...servers, login];

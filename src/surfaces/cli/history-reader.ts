@@ -77,7 +77,8 @@ export async function pairedSnapshot(folder: string, file: string, flags: Flags)
   const text = textOnDisk(realDisk, path);
   if (text === undefined) {
     const message = `${name} can't be read: ${whyUnreadable(realDisk, path) ?? "no such file"}`;
-    return { problem: { code: comparisonSkipped.code, message, help: undefined }, use: "guessed" };
+    const problem = { code: comparisonSkipped.code, message, help: undefined };
+    return { problem, origin: { kind: "snapshot", path: name }, use: "guessed" };
   }
   const { snapshotState } = await import("../../readers/hosts/stores/snapshot-state.ts");
   const undo = undoAdvice(file, name, { targets: flags["targets"] });

@@ -9,7 +9,8 @@ import type { Disk } from "../../support/disk.ts";
 export interface Outputs {
   /** Returns the same object while the directory and the snapshot are unchanged. `output` and `file` are relative to `folder`. */
   readonly readHistory: (folder: string, output: string, file: string) => Promise<Comparison | undefined>;
-  readonly digestFiles: DigestFiles;
+  /** Without it, a plan compares only settings. */
+  readonly digestFiles?: DigestFiles;
 }
 
 /** Both paths are absolute. */

@@ -8,6 +8,7 @@ import { printPlan } from "../../operations/plan/output/print-plan.ts";
 import { comparisonIn } from "./outputs.ts";
 import type { EditorClusterFile } from "./project.ts";
 import type { Session } from "./session.ts";
+import { agree } from "../../operations/plan/baselines.ts";
 
 /** The plan as `mesosc plan` prints it, preceded by the changes that require manual action. */
 export async function planText(uri: string, session: Session): Promise<string> {
@@ -36,7 +37,14 @@ export async function planOf(
       : analyze({ ...clusterFile, comparison: { ...found, candidates }, acceptsAssumptions: true });
   const { history, valid } = analysis;
   if (history?.record === undefined) return history?.problem;
+  if (valid === undefined) return undefined;
+  if (history.origin?.kind !== "snapshot") return planChange(history.record, valid, analysis, outputs.digestFiles);
   // A snapshot is enough for the verdict, but doesn't show which services restart because of their files.
-  if (history.origin?.kind === "snapshot") return undefined;
-  return valid && planChange(history.record, valid, analysis, outputs.digestFiles);
+  const compiled = candidates.find(
+    ({ origin, owner }) => origin?.kind === "last compile" && owner === valid.name,
+  )?.record;
+  if (compiled === undefined) return undefined;
+  return agree(history.record, compiled, analysis.targets)
+    ? planChange(compiled, valid, analysis, outputs.digestFiles)
+    : planChange(history.record, valid, analysis);
 }

@@ -1,4 +1,4 @@
-// The playground plans a change from the first version of the cluster in its editor.
+// The playground plans a change only in an example that has an earlier version.
 import { expect, test } from "vitest";
 import { compile } from "../../../site/client/compile.ts";
 import { highlight } from "../../../site/html.ts";
@@ -13,20 +13,16 @@ async function resultOf(text: string) {
   return (await compile({ files: { "cluster.mesos": text }, before: { "cluster.mesos": before } })).result;
 }
 
-test("an edited cluster is compared with its first version", async () => {
-  const result = await resultOf(before.replaceAll("1..3", "1..5"));
-  expect(result?.plan).toContain("start `zk4`");
-  expect(result?.before).toEqual({ "cluster.mesos": before });
+test("an example about a change is compared with its earlier version", async () => {
+  expect((await resultOf(before.replaceAll("1..3", "1..5")))?.plan).toContain("start `zk4`");
 });
 
-test.each([
-  ["name", before.replace("example", "prod").replaceAll("1..3", "1..5")],
-  ["nodes", before.replaceAll("zk", "db").replace("10.0.0", "10.5.0")],
-])("a pasted cluster with its own %s becomes the first version", async (_, text) => {
-  expect(await resultOf(text)).toMatchObject({
-    before: { "cluster.mesos": text },
-    plan: (await resultOf(before))?.plan,
-  });
+test("any other text has the plan of a first rollout, whatever its addresses", async () => {
+  const text = before.replace("example", "prod").replace("10.0.0", "10.5.0");
+  const alone = await compile({ files: { "cluster.mesos": text } });
+  expect(alone.picture).not.toContain("way-unsafe");
+  expect(alone.result?.plan).toContain("start `zk[1..3]` together");
+  expect(await resultOf(text)).toEqual(alone.result);
 });
 
 test("an edit of a JSON file is a change of the cluster", async () => {

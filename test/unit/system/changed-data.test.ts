@@ -54,10 +54,10 @@ describe.skipIf(lacks("git")).each([
     expect(findings[0]?.text).toContain("an even number of voting servers: zk1 and zk3");
   });
 
-  test("two replaced voters get a notice, and the remaining voter keeps its ID", async () => {
+  test("two replaced voters get a warning, and the remaining voter keeps its ID", async () => {
     const checkout = await withData(hostsJson([3, 4, 5]));
     const { exitCode, found, findings } = await verdictOf(checkout);
-    expect([exitCode, found]).toEqual([0, ["information majority-new cluster.mesos:3"]]);
+    expect([exitCode, found]).toEqual([0, ["warning majority-new cluster.mesos:3"]]);
     expect(findings[0]?.text).toContain("zk4 and zk5 can elect a leader without zk3");
     await checkout.succeed("compile cluster.mesos");
     expect(checkout.read("out/zk3/etc/zookeeper/conf/myid")).toBe("3\n");

@@ -59,6 +59,7 @@ test.skipIf(lacks("git", "bash"))("an edit has one verdict, and the manual's job
     ...Object.keys(blockers),
     ...["accepted", "blocked", "information", "two edits", "amended environment", "secrets", "TLS"],
     ...["verdict: skipped", "undo: last compile", "undo: snapshot", "job: passes", "job: fails"],
+    ...["warning", "after a consent: blocked", "after a consent: accepted"],
   ];
   const covered = new Set(trials.flatMap(coveredBy));
   expect(required.filter((each) => !covered.has(each))).toEqual([]);

@@ -77,16 +77,16 @@ test("a master has the configuration and services of its daemons", async () => {
   const out = await compiled(text);
   const at = (path: string): string | undefined => out[`master1/${path}`]?.replace(/^0644 /, "");
   expect(at("etc/zookeeper/conf/zoo.cfg")?.match(/^server\..*$/gm)).toEqual([
-    "server.1=192.168.5.51:2888:3888",
-    "server.2=192.168.5.52:2888:3888",
-    "server.3=192.168.5.53:2888:3888",
+    "server.1=192.0.2.51:2888:3888",
+    "server.2=192.0.2.52:2888:3888",
+    "server.3=192.0.2.53:2888:3888",
   ]);
   expect(at("etc/zookeeper/conf/myid")).toBe("1\n");
   expect(out["master1/var/lib/zookeeper/myid"]).toBe("-> /etc/zookeeper/conf/myid");
-  expect(at("etc/mesos/zk")).toBe("zk://192.168.5.51:2181,192.168.5.52:2181,192.168.5.53:2181/mesos\n");
+  expect(at("etc/mesos/zk")).toBe("zk://192.0.2.51:2181,192.0.2.52:2181,192.0.2.53:2181/mesos\n");
   expect(at("etc/mesos-master/quorum")).toBe("2\n");
-  expect(at("etc/mesos-master/ip")).toBe("192.168.5.51\n");
-  expect(at("etc/mesos-master/hostname")).toBe("192.168.5.51\n");
+  expect(at("etc/mesos-master/ip")).toBe("192.0.2.51\n");
+  expect(at("etc/mesos-master/hostname")).toBe("192.0.2.51\n");
   expect(at("etc/marathon/conf/zk")).toMatch(/:2181\/marathon\n$/);
   expect(at("etc/chronos/conf/http_port")).toBe("4400\n");
   for (const job of ["zookeeper", "mesos-master", "marathon", "chronos"]) {

@@ -40,6 +40,14 @@ function fractionOf(text: string): string | undefined {
   return percent && String(Number(`${percent}e-2`));
 }
 
+/** `16.0` and `016` are `16`, as for Mesos. Any other text is unchanged. */
+export function normalizeNumber(text: string): string {
+  const [, whole, fraction = ""] = /^(\d+)(?:\.(\d+))?$/.exec(text) ?? [];
+  if (whole === undefined) return text;
+  const digits = fraction.slice(0, Array.from(fraction).findLastIndex((digit) => digit !== "0") + 1);
+  return whole.replace(/^0+(?=\d)/, "") + (digits && `.${digits}`);
+}
+
 /** `shape` matches the digits. */
 function numberType(expected: string, shape: RegExp, defaults: Limits): ValueType {
   return {
@@ -67,7 +75,7 @@ function numberType(expected: string, shape: RegExp, defaults: Limits): ValueTyp
       };
       const isValid =
         isWithin(value, limits, plainScale, datum, option, reportRange) && isAllowed(datum, text, option, report);
-      return isValid ? { kind: "number", value, text } : undefined;
+      return isValid ? { kind: "number", value, text: text.includes(".") ? normalizeNumber(text) : text } : undefined;
     },
   };
 }

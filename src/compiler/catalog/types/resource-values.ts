@@ -6,6 +6,7 @@ import { plainText, showDatum, splitDatum, type Datum } from "../datum.ts";
 import type { Report } from "../value-type.ts";
 import { parseSize, suggestSize } from "./amount.ts";
 import { isRange, printRanges, readRanges, readSet, type Fault, type NumberRange } from "./ranges.ts";
+import { normalizeNumber } from "./number.ts";
 
 /** The values that a resource accepts. A `custom` resource accepts a number, ranges or a set. */
 type ResourceKind = "cores" | "integer" | "megabytes" | "ports" | "custom";
@@ -53,10 +54,11 @@ function checkMissingUnit(name: string, datum: Datum, report: Report): void {
 
 function readNumber(text: string, datum: Datum, kind: ResourceKind, fault: Fault): string | undefined {
   if (kind === "ports") return readPorts([datum], fault);
-  if (kind === "integer" && text.includes(".")) {
+  const number = normalizeNumber(text);
+  if (kind === "integer" && number.includes(".")) {
     return fault(datum, `${showDatum(datum)} is not a whole number`, "must be a whole number");
   }
-  return text;
+  return number;
 }
 
 const megabyte = 2 ** 20;

@@ -3,6 +3,7 @@ import type { NumberRange } from "../../catalog/types/ranges.ts";
 import type { RecordValue } from "../../record/record.ts";
 import { isIdentical, isUnknownText, printRecordValue } from "../../record/value.ts";
 import { rangesIn } from "../../model/network/offered-ports.ts";
+import { normalizeNumber } from "../../catalog/types/number.ts";
 
 /** Whether both values have the same entries. Values without entries are compared as strings. */
 export function isEquivalent(before: RecordValue | undefined, after: RecordValue | undefined): boolean {
@@ -32,7 +33,7 @@ export function isAddition(
 /** The entries by name. `cpus(*)` is the same as `cpus`. Any other string, such as JSON, is a single entry. */
 function entriesOf(value: RecordValue): ReadonlyMap<string, string> {
   const entries = typeof value === "object" && "parts" in value ? value.parts : { "": printRecordValue(value) };
-  return new Map(Object.entries(entries).map(([name, text]) => [name.replace("(*)", ""), text]));
+  return new Map(Object.entries(entries).map(([name, text]) => [name.replace("(*)", ""), normalizeNumber(text)]));
 }
 
 function includes(value: string, old: string, numbers: "amounts" | "labels"): boolean {

@@ -1,4 +1,4 @@
-// Finds the previous session of each declared client that keeps state in ZooKeeper, such as Kafka.
+// Finds the previous session of each declared client of ZooKeeper. Any of them may keep state there.
 //
 //     previous state        cluster file                                   predecessor
 //     kafka at /kafka       kafka at /events                               kafka, by its name
@@ -9,7 +9,7 @@ import { firstOfEach, groupBy } from "../../../support/group-by.ts";
 import { formatServer } from "../clients/compare-urls.ts";
 import type { Cluster } from "../../model/cluster.ts";
 import type { ClientRecord, ClusterRecord } from "../../record/record.ts";
-import { statefulSessions, type Session } from "../clients/client-sessions.ts";
+import { activeSessions, type Session } from "../clients/client-sessions.ts";
 import { keepsEnsemble, type ClientList } from "./ensemble-moves.ts";
 
 export interface ClientSuccession {
@@ -22,7 +22,7 @@ export interface ClientSuccession {
 
 /** Omits the clients that the previous state doesn't record. */
 export function findClientSuccessions(cluster: Cluster, previous: ClusterRecord): readonly ClientSuccession[] {
-  const sessions = statefulSessions(cluster);
+  const sessions = activeSessions(cluster);
   if (sessions.length === 0) return [];
   const records = recordedClients(previous);
   const recorded = new Set(records.map(({ name }) => name));

@@ -40,7 +40,7 @@ export default declareChangeCheck({
   code: "identity-changed",
   severity: "error",
   title: "changed agent identity",
-  why: `An agent checkpoints the host name, port, attributes, resources and fault domain that it registered with. If any of them differs after a restart, the agent exits with "Incompatible agent info detected" and enters a restart loop, and the master soon marks its tasks as lost. mesosc compares these settings with the deployed state or, without a state file, with the last compile.
+  why: `An agent checkpoints the host name, port, attributes, resources and fault domain that it registered with. If any of them differs after a restart, the agent exits with "Incompatible agent info detected" and enters a restart loop, and the master soon marks its tasks as lost. mesosc compares these settings with the deployed state, the snapshot or the last compile.
 
 If you only add attributes, resources or a fault domain, \`reconfiguration_policy = additive\` preserves the tasks (Mesos 1.5 and later). For any other change, the agent must be drained, which kills its tasks, and started with a new ID. \`mesosc apply\` does this once you allow this error or pass \`--set unsafe=true\`.
 

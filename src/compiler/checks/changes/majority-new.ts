@@ -8,7 +8,7 @@ import { selectorSpan } from "../../model/spans.ts";
 
 export default declareChangeCheck({
   code: "majority-new",
-  severity: "information",
+  severity: "warning",
   title: "majority of new ensemble servers",
   why: `A majority of an ensemble's servers elects a leader, and the other servers replicate the leader's data. If the new servers form a majority, they can elect one of themselves while their data directories are still empty, and clients see an empty ensemble. This happens when you grow an ensemble from one server to three and start all of them at the same time.
 
@@ -46,7 +46,7 @@ ensemble main on m[1..5]`,
             ? `no server of ensemble ${name} has its data, because ${formatList(added)} ${added.length === 1 ? "is" : "are"} new`
             : `${formatList(added)} can elect a leader without ${formatList(old)}, and without the data of ensemble ${name}`,
         label: voters.length === 1 ? "new server" : `${added.length} of ${voters.length} servers are new`,
-        help: "`mesosc apply` orders the steps; if you deploy manually, follow those of `mesosc plan`",
+        ordered: ensemble,
       };
     }
   },

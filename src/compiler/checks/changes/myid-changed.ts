@@ -18,17 +18,12 @@ export default declareChangeCheck({
 
 mesosc therefore compares the IDs with those in the output directory or the snapshot. Set \`ids\` to pin them. The suggested setting gives each new server an unused ID, which is safe whether the server that it replaces is healthy or dead.`,
   bad: {
-    before: `
-node m[1..5] at 10.0.0.[1..5]
-ensemble main on m[1..5]`,
+    before: "ensemble main on m1, m2, m3",
     "cluster.mesos": `
-node m1      at 10.0.0.1
-node m[3..4] at 10.0.0.[3..4]
-ensemble main on m1, m3, m4
-                 ^^^^^^^^^^ m3 had ID 3, m4 had ID 4
-masters on m*`,
+ensemble main on m1, m3, m2
+                 ^^^^^^^^^^ m3 had ID 3, m2 had ID 2`,
   },
-  good: ["m1, m3, m4", "m1, m3, m4 { ids = { m1: 1, m3: 3, m4: 4 } }"],
+  good: ["m1, m3, m2", "m1, m3, m2 { ids = { m1: 1, m3: 3, m2: 2 } }"],
   *compare(cluster, compiled) {
     for (const ensemble of cluster.ensembles) {
       const previous = previousIds(ensemble, cluster, compiled);
@@ -39,6 +34,7 @@ masters on m*`,
       const each = changes.map(({ node, from, to }) => `${node} from ${from} to ${to}`);
       yield {
         span: written ?? selectorSpan(ensemble),
+        ordered: ensemble,
         message: `the server ${changes.length === 1 ? "ID" : "IDs"} of ensemble ${ensemble.name} would change: ${formatList(each)}`,
         label: changes
           .slice(0, 3)

@@ -11,7 +11,7 @@ import { writtenQuorums } from "../mesos/written-quorums.ts";
 
 export default declareChangeCheck({
   code: "quorum-new",
-  severity: "information",
+  severity: "warning",
   title: "quorum that depends on new masters",
   why: `The masters store their registry in a replicated log. A new master copies the log from the existing masters, but only if they form a quorum without it. If you grow from one master to three, the quorum is 2 and only one master has the log: each elected leader exits after a minute with "Failed to perform fetch within 1mins".
 
@@ -43,7 +43,11 @@ masters on m[1..5]`,
     const canInitialize = empty.length >= 2 * quorum - 1;
     if (old.length >= quorum && !canInitialize) return;
     const count = members.length;
-    const finding = { span: selectorSpan(masters), label: `${count - old.length} of ${count} masters are new` };
+    const finding = {
+      span: selectorSpan(masters),
+      label: `${count - old.length} of ${count} masters are new`,
+      ordered: masters,
+    };
     if (old.length === 0) {
       yield {
         ...finding,

@@ -28,7 +28,7 @@ export default declareChangeCheck({
   title: "service or data reassigned to another role",
   why: `If a node runs several instances of a daemon, the first one gets the package's service and data directory, and the others get services and directories that are named after them. An unnamed role comes first, and the others follow the order of their declarations. Adding, removing or moving a declaration can therefore give one role's data to another role. The daemons report no error: the clients of one ensemble see the other ensemble's data, or none.
 
-mesosc compares each node's services with the deployed state, the last compile or the snapshot. You can rename a role, or move an agent to a different \`agents\` declaration. An ensemble counts as renamed only if it keeps its client port, so change the port in a separate rollout. Moving a minority of the servers to another ensemble is only a notice, because \`mesosc apply\` makes them join without their data.
+mesosc compares each node's services with the deployed state, the last compile or the snapshot. You can rename a role, or move an agent to a different \`agents\` declaration. An ensemble counts as renamed only if it keeps its client port, so change the port in a separate rollout. Moving a minority of the servers to another ensemble is only a warning, because \`mesosc apply\` makes them join without their data.
 
 If you deploy with your own tools, you can also retire the first instance in one step: give the remaining role its earlier data directory, allow this error and the \`way-unsafe\` that follows it, and stop both services before you install the new files.`,
   bad: {
@@ -57,6 +57,7 @@ masters on m[1..3] { zk = main/mesos }`,
           role,
           nodes,
           isMovedByPlaybook,
+          ordered: role,
           message: `${title} would take over ${describeTaken(takeover)} from ${ownerTitle} on ${formatList(nodes)}`,
           label: `would get the ${takesService ? "service" : "data"} of ${ownerTitle}`,
           help: isMovedByPlaybook ? joiningHelp : suggestRemedy(takeover, nodes, previous),
@@ -168,7 +169,7 @@ function suggestRemedy(takeover: Takeover, nodes: readonly string[], previous: C
     // Once both roles are removed, no earlier state has the directory. So the steps are shown only after it has been set.
     const retire =
       ownState === undefined
-        ? `or accept downtime: remove ${ownerTitle} and comment out ${title} in one rollout, and uncomment it unchanged in the next`
+        ? `or accept downtime: remove ${ownerTitle} and comment out ${title} in one rollout, which requires allowing \`data-abandoned\`, and uncomment it unchanged in the next`
         : `to retire ${ownerTitle}, first set ${ownState.text ?? ""} in ${title}; this error then has the next step`;
     return `to keep the data with its role, keep ${ownerTitle} on these nodes\n${retire}`;
   }

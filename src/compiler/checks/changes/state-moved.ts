@@ -35,9 +35,9 @@ export default declareChangeCheck({
   code: "state-moved",
   severity: "error",
   title: "changed state location",
-  why: `A service with an empty state directory starts as a new service and reports no error. An agent registers with a new ID, and its previous tasks are lost. Masters lose their registry, and a ZooKeeper server loses its data. Marathon and Chronos, which store their state at a path in a ZooKeeper ensemble, lose all their apps and jobs if the path or the ensemble changes, whichever nodes they run on. Unless a framework sets \`zk\`, it uses the ensemble of the masters. A declared client that stores data in ZooKeeper, such as Kafka or Solr, loses it in the same way. The default path of a framework follows its name.
+  why: `A service with an empty state directory starts as a new service and reports no error. An agent registers with a new ID, and its previous tasks are lost. Masters lose their registry, and a ZooKeeper server loses its data. Marathon and Chronos, which store their state at a path in a ZooKeeper ensemble, lose all their apps and jobs if the path or the ensemble changes, whichever nodes they run on. Unless a framework sets \`zk\`, it uses the ensemble of the masters. A declared client, such as Kafka or your own application, loses its znodes in the same way. The default path of a framework follows its name.
 
-mesosc therefore compares these directories and paths with the deployed state or the previous compile. To move the state, work on one node at a time: stop the service, move the directory while preserving ownership, and start the service with the new files. \`mesosc apply\` does this for masters and ZooKeeper servers, so for those roles this is only a notice. An agent's directory is in use by its running tasks, so drain the agent instead and start it as a new agent.
+mesosc therefore compares these directories and paths with the deployed state or the previous compile. To move the state, work on one node at a time: stop the service, move the directory while preserving ownership, and start the service with the new files. \`mesosc apply\` does this for masters and ZooKeeper servers, so for those roles this is only a warning. An agent's directory is in use by its running tasks, so drain the agent instead and start it as a new agent.
 
 An ensemble remains the same if its old and new servers have an address and port in common, if \`alias_of\` connects them, or if mesosc manages it under the same name. If you replace all servers of an external ensemble at once, mesosc can't determine whether the new ones have the data, so the change is blocked until you allow it. The masters then restart together, and all instances of a framework stop before the first one starts, so that neither can elect two leaders. Removing a managed ensemble while you add another is blocked too, because the new one starts without the data.
 
@@ -100,6 +100,7 @@ ensemble main on m[1..3] { dataDir = "/data/zookeeper" }
           program: role.target.name,
           option,
           isMovedByPlaybook: movable,
+          ordered: movable ? role : undefined,
           label: `was ${from}`,
           ...words,
         };
@@ -133,6 +134,7 @@ function* findZkLosses(role: Role, cluster: Cluster, previous: ClusterRecord): I
       program: role.target.name,
       option: move.option,
       isMovedByPlaybook: false,
+      ordered: role,
       message: `${roleWithVerb(role, "start")} without state on ${formatList(nodes)}: the state is still in ${place}`,
       label,
       help: advise`move the state while the service is stopped, or ${remedy}`,

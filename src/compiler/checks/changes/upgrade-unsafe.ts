@@ -25,9 +25,12 @@ cluster c { versions { marathon = 1.8.222 } }
 framework marathon on m[1..2]
 ^^^^^^^^^^^^^^^^^^ was 1.4.9`,
   },
-  good: ["1.8.222", "1.7.216"],
+  good: `
+cluster c { versions { marathon = 1.7.216 } }
+framework marathon on m[1..2]  # mesosc: allow order-required deployed by mesosc apply`,
   *compare(cluster, previous) {
-    for (const { target, members, span } of cluster.roles) {
+    for (const role of cluster.roles) {
+      const { target, members, span } = role;
       for (const member of members) {
         const from = predecessorOf(member, previous)?.release;
         const { release: to } = member;
@@ -40,8 +43,9 @@ framework marathon on m[1..2]
         if (between === undefined && !isSplit) continue;
         yield {
           span,
+          ordered: role,
           // The plan stops all old instances first.
-          ...(between === undefined && { severity: "information" }),
+          ...(between === undefined && { severity: "warning" }),
           message:
             between === undefined
               ? `${target.title} ${from} and ${to} would both elect a leader during a rolling restart`

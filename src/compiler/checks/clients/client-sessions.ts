@@ -36,9 +36,14 @@ export const sessionsOf = memoize((cluster: Cluster): readonly Session[] =>
   }),
 );
 
-/** The sessions of products that keep data in ZooKeeper. */
+/** Omits the products that no longer use ZooKeeper. */
+export function activeSessions(cluster: Cluster): readonly Session[] {
+  return sessionsOf(cluster).filter(({ abilities }) => abilities.usesZooKeeper !== false);
+}
+
+/** The sessions of products that are known to keep data in ZooKeeper. */
 export function statefulSessions(cluster: Cluster): readonly Session[] {
-  return sessionsOf(cluster).filter(({ client, abilities }) => storesData(client) && abilities.usesZooKeeper !== false);
+  return activeSessions(cluster).filter(({ client }) => storesData(client));
 }
 
 /** A tool or an unknown product may only read its path. */
@@ -56,8 +61,7 @@ export function inEachSession(
   find: (session: Session, cluster: Cluster) => Iterable<Finding>,
 ): (cluster: Cluster) => readonly Finding[] {
   return (cluster) =>
-    sessionsOf(cluster)
-      .filter(({ abilities }) => abilities.usesZooKeeper !== false)
+    activeSessions(cluster)
       .filter(({ ensemble }) => ensemble.members.every(({ invalidOptions }) => invalidOptions.size === 0))
       .flatMap((session) => ifKnown(() => [...find(session, cluster)]) ?? []);
 }

@@ -23,7 +23,6 @@ export function printText(diagnostics: readonly Diagnostic[], palette: Palette =
 export function printInOrder(sorted: readonly Diagnostic[], palette: Palette): string {
   const counts = countDiagnostics(sorted);
   const shown = sorted.filter(({ allowed }) => allowed === undefined);
-  // A comment that was left over from one change would otherwise hide all later ones.
   const allowedChanges = sorted.filter(isAllowedChange);
   if (shown.length + counts.allowedErrors === 0) return printLines(allowedChanges, palette);
   const secrets = collectSecrets(sorted);

@@ -5,9 +5,9 @@ import { plainText, type Datum, type DatumEntry } from "../../catalog/datum.ts";
 import type { Report } from "../../catalog/value-type.ts";
 import { diagnose, type Diagnostic } from "../../diagnostics/code.ts";
 import { didYouMean, formatList } from "../../diagnostics/wording.ts";
-import type { Span } from "../../text/source.ts";
+import { type Span, inClusterFile } from "../../text/source.ts";
 import { myidMissing, myidRange, myidUnknown } from "../codes.ts";
-import { type Findings, withoutQuotes } from "../names/findings.ts";
+import { withoutQuotes } from "../names/findings.ts";
 import { nearestPattern } from "../names/nearest-pattern.ts";
 import type { NodeDraft } from "../nodes/nodes.ts";
 import type { Ensemble, Origin } from "../../model/cluster.ts";
@@ -15,6 +15,7 @@ import { addItem } from "../../syntax/edits.ts";
 import type { EnsembleSyntax } from "../../syntax/syntax.ts";
 import { reportTwice } from "../values/blocks.ts";
 import type { SelectedNode, Selection } from "../nodes/selectors.ts";
+import type { LinkContext } from "../context.ts";
 
 /** 0 is accepted here, and the check `myid-zero` warns about it. */
 const lowestId = 0;
@@ -40,12 +41,19 @@ export function assignIds(
   }: Pick<Ensemble, "name" | "syntax" | "span" | "hasIdsFromNames">,
   { nodes: members, isValid }: Selection,
   ids: Datum | undefined,
-  { report, note }: Pick<Findings, "report" | "note">,
+  { report, note, baseSources }: Pick<LinkContext, "report" | "note" | "baseSources">,
 ): ReadonlyMap<NodeDraft, MemberId> {
   const selector = syntax.selector?.span ?? head;
   // If the data has an error, the members are unknown.
   const reportIds = isValid || hasIdsFromNames !== true ? report : () => undefined;
-  const given = ids === undefined ? new Map<string, DatumEntry>() : readIds(ensemble, members, ids, reportIds);
+  // The data of a base may have servers that this cluster lacks. The base's own check reports a misspelled one.
+  const keys = new Set(members.flatMap(({ draft: { node } }) => [node.name, node.address?.text]));
+  const withoutOthers = (map: Datum): Datum =>
+    map.kind === "map" && hasIdsFromNames === true && baseSources?.has(inClusterFile(map.span).source) === true
+      ? { ...map, entries: map.entries.filter(({ key }) => keys.has(key)) }
+      : map;
+  const given =
+    ids === undefined ? new Map<string, DatumEntry>() : readIds(ensemble, members, withoutOthers(ids), reportIds);
   const assigned = new Map<NodeDraft, MemberId>();
   const unnumbered: string[] = [];
   for (const [index, { draft, span }] of members.entries()) {

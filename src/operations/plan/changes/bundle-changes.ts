@@ -3,7 +3,6 @@ import { escapeControls } from "../../../compiler/diagnostics/escape-controls.ts
 import { bundleRecord, bundlesOn } from "../../../compiler/generate/bundles.ts";
 import { installationsOn } from "../../../compiler/generate/installation.ts";
 import type { Bundle } from "../../../compiler/generate/tree.ts";
-import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 import type { CheckedCluster, Node } from "../../../compiler/model/cluster.ts";
 import { isSameValue } from "../../../readers/records/compare-values.ts";
 import type { NotCompared } from "../../../readers/records/compare-settings.ts";
@@ -23,6 +22,7 @@ import { fileReasons, type Row } from "../output/change-table.ts";
 import { describeSetting } from "../output/describe-change.ts";
 import type { PlannedChange } from "./planned-change.ts";
 import { isVersion07Digest } from "../../compat/plan/bundle-digests.ts";
+import type { NameNodes } from "../../../compiler/link/names/name-sets.ts";
 
 export interface BundleChange {
   readonly node: string;
@@ -137,7 +137,11 @@ function differInLibraries(before: string, after: string): boolean {
 }
 
 /** The rows for the table of a plan. Nodes with the same change share a row. */
-export function bundleRows(changes: readonly BundleChange[], services: readonly PlannedChange[]): readonly Row[] {
+export function bundleRows(
+  changes: readonly BundleChange[],
+  services: readonly PlannedChange[],
+  nameNodes: NameNodes,
+): readonly Row[] {
   const reconfigured = new Set(
     services.filter((each) => each.changes.length > 0).map(({ node, service }) => `${node} ${service.name}`),
   );
@@ -157,7 +161,7 @@ export function bundleRows(changes: readonly BundleChange[], services: readonly 
   const groups = groupBy(rows, ({ service, lines, effect }) => [service, effect, ...lines].join("\n"));
   return [...groups.values()].map((group) => {
     const [{ service, lines, effect }] = group;
-    return { nodes: joinNames(group.map(({ node }) => node)), service, lines, effect };
+    return { nodes: nameNodes(group.map(({ node }) => node)), service, lines, effect };
   });
 }
 

@@ -8,7 +8,7 @@ import type { Schedule } from "../schedule.ts";
 import { credentialChanges } from "../strategy/previous-credential.ts";
 import type { GroupChange } from "../strategy/strategy.ts";
 
-/** For example, "`credential` of mesos-slave" if the agents' password is missing, or masked in a snapshot. */
+/** For example, "`credential` of mesos-slave" if the agents' password is missing, and the earlier state doesn't name its secret. */
 export function listUndecided(schedule: Schedule, { roles }: Cluster, { daemons }: Targets): readonly string[] {
   const { notCompared, desired, changes, groups } = schedule;
   if (notCompared.length === 0) return [];
@@ -22,7 +22,7 @@ export function listUndecided(schedule: Schedule, { roles }: Cluster, { daemons 
   const canBlock = notCompared.filter((setting) => {
     const { service, name } = setting;
     const target = daemons.get(services.get(service)?.program ?? "");
-    if (target === undefined) return false;
+    if (target === undefined || setting.isSameReference === true) return false;
     // A rollout replaces the CA of `tls = true` by itself, unless a member joins at the same time.
     if (isIssued(setting)) return growing.has(service);
     // A phase needs the deployed value of such a setting, if that differs.

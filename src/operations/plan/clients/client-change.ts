@@ -1,6 +1,7 @@
 // A change to a declared client, and the steps between which it has to happen.
 import { capitalize } from "../../../compiler/diagnostics/wording.ts";
 import { citeStep } from "../steps/citations.ts";
+import { groupBy } from "../../../support/group-by.ts";
 
 export interface ClientChange {
   /** The name in its `client` declaration. */
@@ -74,4 +75,18 @@ export function timingOf<State>(
   const before = answers.findIndex((answer) => answer !== true);
   if (before < 0) return { urgency: "should", after };
   return { urgency: answers.includes(false) ? "must" : "verify", after, before };
+}
+
+/** A sentence for each change. One that several clients need is listed once. */
+export function adviseClients(
+  changes: readonly ClientChange[],
+  formatName: (name: string) => string = String,
+  formatText: (text: string) => string = String,
+): readonly string[] {
+  return Array.from(groupBy(changes, clientSentences), ([text, withSameText]) => {
+    const names = withSameText.map(({ client }) => formatName(client));
+    const last = names.pop();
+    const subject = names.length === 0 ? `Client ${last}` : `Each of the clients ${names.join(", ")} and ${last}`;
+    return `${subject} ${formatText(text)}.`;
+  });
 }

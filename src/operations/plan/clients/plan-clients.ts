@@ -26,11 +26,12 @@ import { settingText, timelineOf, type Rollout, type RoleSnapshot, type Timeline
 import { subtractAddresses } from "../../../compiler/catalog/address-ranges.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { addressKind } from "../../../compiler/model/network/connection-sources.ts";
-import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 import { addsDynamicRule, isFirewall, parseRule } from "../../../compiler/record/firewall-rules.ts";
 import type { NodeRecord } from "../../../compiler/record/record.ts";
 import { tryTo } from "../../../support/try-to.ts";
 import { earlierClient } from "../../clients/deployed-clients.ts";
+import { nodeNamer } from "../../../compiler/link/nodes/node-sets.ts";
+import type { NameNodes } from "../../../compiler/link/names/name-sets.ts";
 
 export interface ClientPlan {
   readonly changes: readonly ClientChange[];
@@ -77,7 +78,7 @@ export function planClients(cluster: Cluster, rollout: Rollout, bundles: readonl
     steps: withLockouts(withStops(rollout.steps, changes), ownEnsembles.map(timelineFor)),
     outside: [
       ...(hasRemovals ? ownEnsembles.map(timelineFor).flatMap((each) => staleListActions(each, changes)) : []),
-      ...blockedSourceActions(bundles, rollout.deployed),
+      ...blockedSourceActions(bundles, rollout.deployed, nodeNamer(cluster)),
     ],
   };
 }
@@ -119,7 +120,16 @@ const useChanges = memoizeByText((timeline: Timeline, access): readonly Required
   const hasEndpoint = (servers: RoleSnapshot, tls: boolean): boolean => endpointsOf(servers, purpose, tls).length > 0;
   const hadTls = likelyTls(timeline, purpose, false);
   const tls = hasEndpoint(last, hadTls) ? hadTls : !hadTls;
-  const [old, next] = [endpointsOf(first, purpose, hadTls), endpointsOf(last, purpose, tls)];
+  // Clients find the agents through the masters, so an agent that joins or leaves changes none of their settings.
+  const isDiscovered = purpose === "api" && sample.target.role === "agents";
+  const listed = (own: RoleSnapshot, other: RoleSnapshot): RoleSnapshot => {
+    const staying = new Set(other.map(({ node }) => node));
+    return isDiscovered ? own.filter(({ node }) => staying.has(node)) : own;
+  };
+  const [old, next] = [
+    endpointsOf(listed(first, last), purpose, hadTls),
+    endpointsOf(listed(last, first), purpose, tls),
+  ];
   const list = `its ${purpose === "metrics" ? "scrape targets" : "addresses"} for ${title}`;
   // If there is also a plaintext port, the client may not use TLS at all.
   const ifUsed = (change: RequiredChange): RequiredChange =>
@@ -201,6 +211,7 @@ function withStops(steps: readonly Step[], changes: readonly ClientChange[]): re
 function blockedSourceActions(
   bundles: readonly BundleChange[],
   deployed: readonly NodeRecord[],
+  nameNodes: NameNodes,
 ): readonly TimedAction[] {
   const changes = bundles.filter(isFirewall);
   const service = changes[0]?.name;
@@ -213,7 +224,7 @@ function blockedSourceActions(
     texts.push("first check that `mesosc ports` lists every client: closing the ports cuts off all others");
   const restricted = changes.filter(({ node, differences }) => names.has(node) && differences.some(addsDynamicRule));
   if (restricted.length > 0) {
-    const nodes = joinNames(restricted.map(({ node }) => node));
+    const nodes = nameNodes(restricted.map(({ node }) => node));
     texts.push(`first check that no other program on ${nodes} needs a port in net.ipv4.ip_local_port_range`);
   }
   return texts.map((text) => ({ service, text }));

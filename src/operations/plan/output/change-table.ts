@@ -1,12 +1,12 @@
 // The table at the top of a plan: the changes for each service, and their effect.
 import { escapeControls } from "../../../compiler/diagnostics/escape-controls.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
-import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 import { printSettingName } from "../../../readers/records/setting-name.ts";
 import { groupBy, type Group } from "../../../support/group-by.ts";
 import { describeChanges } from "./describe-change.ts";
 import { describePredecessor } from "../../../readers/records/predecessor.ts";
 import { movedDirectories, type PlannedChange } from "../changes/planned-change.ts";
+import type { NameNodes } from "../../../compiler/link/names/name-sets.ts";
 
 export interface Row {
   readonly nodes: string;
@@ -20,13 +20,13 @@ export interface Row {
 const fewNodes = 3;
 
 /** Nodes with the same change share a row. So do many nodes that each get a different value, such as a host name. */
-export function changeTable(changes: readonly PlannedChange[]): readonly Row[] {
+export function changeTable(changes: readonly PlannedChange[], nameNodes: NameNodes): readonly Row[] {
   const rows: Row[] = [];
   for (const similar of groupBy(changes, similarityKey).values()) {
     const equal = groupBy(similar, (change) => describeChanges(change).join("\n"));
     const allDiffer = similar.length > fewNodes && equal.size === similar.length;
-    if (allDiffer) rows.push(rowWithExample(similar));
-    else rows.push(...equal.values().map(rowOf));
+    if (allDiffer) rows.push(rowWithExample(similar, nameNodes));
+    else rows.push(...equal.values().map((group) => rowOf(group, nameNodes)));
   }
   return rows;
 }
@@ -37,10 +37,10 @@ function similarityKey(change: PlannedChange): string {
   return [change.service.name, effectOf(change), ...otherReasons(change), ...names].join("\0");
 }
 
-function rowOf(changes: Group<PlannedChange>): Row {
+function rowOf(changes: Group<PlannedChange>, nameNodes: NameNodes): Row {
   const [first] = changes;
   return {
-    nodes: joinNames(changes.map(({ node }) => node)),
+    nodes: nameNodes(changes.map(({ node }) => node)),
     service: first.service.name,
     lines: linesOf(first),
     effect: effectOf(first),
@@ -48,8 +48,8 @@ function rowOf(changes: Group<PlannedChange>): Row {
 }
 
 /** Shows the values of the first node, followed by `…` where the other nodes differ. */
-function rowWithExample(changes: Group<PlannedChange>): Row {
-  const row = rowOf(changes);
+function rowWithExample(changes: Group<PlannedChange>, nameNodes: NameNodes): Row {
+  const row = rowOf(changes, nameNodes);
   const all = changes.map(describeChanges);
   const isShared = (line: string): boolean => all.every((lines) => lines.includes(line));
   return { ...row, lines: row.lines.map((line) => (isShared(line) ? line : `${line}, …`)) };

@@ -11,6 +11,7 @@ import { sourceSetting, withoutPasswords } from "../changes/hidden-values.ts";
 import { isObserverLine } from "../changes/observers.ts";
 import type { PlannedChange } from "../changes/planned-change.ts";
 import { describeStores, replacesStore } from "../certificates/store-changes.ts";
+import { normalizeNumber } from "../../../compiler/catalog/types/number.ts";
 
 /** A line for each setting: `quorum 2 → 3`, `zk +2 servers`, `resources.cpus 4 → 8`. */
 export function describeChanges(planned: PlannedChange): readonly string[] {
@@ -118,7 +119,7 @@ function hostsOf(servers: readonly string[]): string {
 /** Only the resources or attributes that differ. */
 function changedParts(name: string, { parts: before }: Parts, { parts: after }: Parts): readonly string[] {
   return [...new Set([...Object.keys(before), ...Object.keys(after)])]
-    .filter((entry) => before[entry] !== after[entry])
+    .filter((entry) => normalizeNumber(before[entry] ?? "") !== normalizeNumber(after[entry] ?? ""))
     .flatMap((entry) => describeSetting(`${name}.${entry}`, { before: before[entry], after: after[entry] }));
 }
 

@@ -10,24 +10,22 @@
 //   0 nodes to add, 3 to change, 0 to remove. 3 restarts.
 //
 // describe-change.ts writes `maxClientCnxns 100 → 200`, and change-table.ts merges the three nodes into one row with its effect.
-// ../steps/step-text.ts words each step. For JSON, plan-json.ts converts the plan instead.
-import { describe } from "../../../compiler/diagnostics/describe.ts";
-import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
-import { codeSpan, prose, tableCell } from "../../../support/markdown.ts";
+// ../steps/step-text.ts words each step. markdown.ts lays out the same parts, and plan-json.ts converts the plan instead.
+import { codeSpan } from "../../../support/markdown.ts";
 import { pluralize } from "../../../compiler/diagnostics/wording.ts";
 import { wrapRow, paragraphs } from "../../../support/wrap.ts";
-import { groupBy } from "../../../support/group-by.ts";
 import { abandonedDataText } from "../changes/abandoned-data.ts";
 import { describeNotCompared } from "../changes/hidden-values.ts";
 import { bundleRows } from "../changes/bundle-changes.ts";
 import { changeTable, type Row } from "./change-table.ts";
 import { manualActionText } from "../steps/citations.ts";
-import { clientSentences } from "../clients/client-change.ts";
+import { adviseClients } from "../clients/client-change.ts";
 import { escapeControls } from "../../../compiler/diagnostics/escape-controls.ts";
 import { planJson } from "./plan-json.ts";
 import { blockingDecisions, type Plan } from "../plan.ts";
 import { kindOf } from "../steps/step-kinds.ts";
-import { asCode, stepText } from "../steps/step-text.ts";
+import { stepText } from "../steps/step-text.ts";
+import { abridge, printMarkdown } from "./markdown.ts";
 
 export const planFormats = ["text", "json", "markdown"] as const;
 
@@ -35,25 +33,44 @@ type Lines = readonly string[];
 
 const unchanged = ["no changes: the configuration of every service is unchanged"];
 
+const possiblyChanged = [
+  "possible changes: some secrets or file contents could not be compared; everything else is unchanged",
+];
+
 const unchangedSinceCompile = [
   "no changes since the last compile, but no deployment of this cluster is recorded",
   "If the hosts don't have the compiled files yet, deploy them with `mesosc apply`.",
 ];
 
-/** Set `isLastCompile` if the plan compares with an output directory that has no state file. */
+interface PrintOptions {
+  /** Set if the plan compares with an output directory that has no state file. */
+  readonly isLastCompile?: boolean;
+  readonly width?: number;
+  /** Additional notes for Markdown. */
+  readonly remarks?: Lines;
+}
+
 export function printPlan(
   plan: Plan,
   format: (typeof planFormats)[number],
-  { isLastCompile = false, width = Infinity } = {},
+  { isLastCompile = false, width = Infinity, remarks = [] }: PrintOptions = {},
 ): string {
   if (format === "json") return `${JSON.stringify(planJson(plan), undefined, 2)}\n`;
-  if (countChanges(plan) > 0) return format === "markdown" ? printMarkdown(plan) : printText(plan, width);
-  const clients = format === "markdown" ? markdownClients(plan) : textClients(plan, width);
-  if (plan.notCompared.length === 0) return paragraphs([isLastCompile ? unchangedSinceCompile : unchanged, clients]);
-  const verdict = "possible changes: some secrets or file contents could not be compared; everything else is unchanged";
-  return paragraphs(
-    format === "markdown" ? [[verdict], ...markdownNotes(plan), clients] : [[verdict, ...notes(plan)], clients],
-  );
+  if (format === "text" && countChanges(plan) > 0) return printText(plan, width);
+  // A reviewer can't change the value of a secret, so only the terminal mentions those whose references are unchanged.
+  const shown =
+    format === "text"
+      ? plan
+      : { ...plan, notCompared: plan.notCompared.filter((each) => each.isSameReference !== true) };
+  const idle = shown.notCompared.length > 0 ? possiblyChanged : isLastCompile ? unchangedSinceCompile : unchanged;
+  if (format === "text") return paragraphs([[...idle, ...notes(plan)], textClients(plan, width)]);
+  // A step can list the hosts that are added or removed, which no role or label names.
+  const abridged = { ...plan, nameNodes: (names: readonly string[]) => abridge(plan.nameNodes(names), names.length) };
+  return printMarkdown(abridged, {
+    rows: rowsOf(abridged),
+    summary: countChanges(plan) > 0 ? [totals(plan)] : idle,
+    notes: [...describeGaps(shown), ...remarks.map((remark) => `Note: ${remark}.`)],
+  });
 }
 
 /** Markdown for a change that starts to read the file `path`, whose contents can be in any part of the plan. */
@@ -68,7 +85,10 @@ export function printPlanWithoutValues(plan: Plan, path: string): string {
 
 /** Omits the blockers, which are printed before the plan as diagnostics. */
 function printText(plan: Plan, width: number): string {
-  const steps = plan.steps.map((step, index) => `  ${String(index + 1).padStart(2)}  ${stepText(step)}`);
+  const steps = plan.steps.map(
+    (step, index) =>
+      `  ${String(index + 1).padStart(2)}  ${stepText(step, { service: String, nodes: plan.nameNodes })}`,
+  );
   const outside = plan.outside.map((each) => `${each.service}: ${manualActionText(each)}`);
   return paragraphs([
     textTable(rowsOf(plan)),
@@ -84,34 +104,13 @@ function textClients({ clients }: Plan, width: number): Lines {
   return section(["Clients"], listItems(adviseClients(clients), width));
 }
 
-function markdownClients({ clients }: Plan): Lines {
-  return section(
-    ["### Clients", ""],
-    adviseClients(clients, codeSpan, prose).map((advice) => `- ${advice}`),
-  );
-}
-
-/** A change that several clients need is listed once. */
-function adviseClients(
-  clients: Plan["clients"],
-  formatName: (name: string) => string = String,
-  formatText: (text: string) => string = String,
-): Lines {
-  return Array.from(groupBy(clients, clientSentences), ([text, withSameText]) => {
-    const names = withSameText.map(({ client }) => formatName(client));
-    const last = names.pop();
-    const subject = names.length === 0 ? `Client ${last}` : `Each of the clients ${names.join(", ")} and ${last}`;
-    return `${subject} ${formatText(text)}.`;
-  });
-}
-
 /** The items line up with the numbered steps. */
 export function listItems(texts: Lines, width: number): Lines {
   return texts.flatMap((text) => wrapRow("   -  ", escapeControls(text), width));
 }
 
-export function rowsOf({ changes, bundles }: Plan): readonly Row[] {
-  return [...changeTable(changes), ...bundleRows(bundles, changes)];
+export function rowsOf({ changes, bundles, nameNodes }: Plan): readonly Row[] {
+  return [...changeTable(changes, nameNodes), ...bundleRows(bundles, changes, nameNodes)];
 }
 
 /** The effect is in the first line of a row. */
@@ -127,48 +126,6 @@ export function textTable(rows: readonly Row[]): Lines {
   });
 }
 
-function printMarkdown(plan: Plan): string {
-  const steps = plan.steps.map((step, index) => `${String(index + 1)}. ${prose(stepText(step, asCode))}`);
-  const outside = plan.outside.map((each) => `- ${codeSpan(each.service)}: ${prose(manualActionText(each))}`);
-  return paragraphs([
-    ...markdownDecisions(plan),
-    section(["### Changes", ""], markdownTable(rowsOf(plan))),
-    section(["### Steps", ""], steps),
-    markdownClients(plan),
-    section(["### Manual actions outside the cluster file", ""], outside),
-    [totals(plan)],
-    ...markdownNotes(plan),
-  ]);
-}
-
-function markdownDecisions(plan: Plan): readonly Lines[] {
-  const blocking = blockingDecisions(plan);
-  const others = plan.decisions.filter((decision) => !blocking.includes(decision));
-  const abandoned = plan.abandoned.map((each) => `- **Data loss**: ${prose(abandonedDataText(each))}`);
-  return [
-    section(["### Blocked", ""], blocking.flatMap(markdownDecision)),
-    section(["### Warnings", ""], [...abandoned, ...others.flatMap(markdownDecision)]),
-  ];
-}
-
-function markdownDecision(decision: Diagnostic): Lines {
-  const { code, message, help } = describe(decision);
-  const item = `- **${code}**: ${prose(message)}`;
-  return help === undefined ? [item] : [item, `  - help: ${prose(help)}`];
-}
-
-function markdownTable(rows: readonly Row[]): Lines {
-  if (rows.length === 0) return [];
-  const cells = rows.map(({ nodes, service, lines, effect }) => [
-    codeSpan(nodes),
-    codeSpan(service),
-    lines.map(codeSpan).join("<br>"),
-    prose(effect),
-  ]);
-  const all = [["nodes", "service", "change", "effect"], ["---", "---", "---", "---"], ...cells];
-  return all.map((row) => `| ${row.map(tableCell).join(" | ")} |`);
-}
-
 /** Empty if there is no content. */
 export function section(heading: Lines, content: Lines): Lines {
   return content.length === 0 ? [] : [...heading, ...content];
@@ -182,15 +139,16 @@ const secretsNote =
 const installNote =
   "Install the new version before the rollout, or let the rollout install it: see `mesosc explain install`.";
 
-function notes({ changes, steps, notCompared }: Plan): Lines {
+function notes(plan: Plan): Lines {
+  return [...describeGaps(plan), ...(plan.notCompared.length > 0 ? [secretsNote] : [])];
+}
+
+/** What the plan can't show or do. */
+function describeGaps({ changes, steps, notCompared }: Plan): Lines {
   const lines: string[] = [];
   if (steps.some(({ installs, software }) => installs.length > 0 && software === undefined)) lines.push(installNote);
   if (changes.some(({ files }) => files === "unknown")) lines.push(unknownFilesNote);
-  return notCompared.length === 0 ? lines : [...lines, ...describeNotCompared(notCompared), secretsNote];
-}
-
-function markdownNotes(plan: Plan): readonly Lines[] {
-  return notes(plan).map((line) => [prose(line)]);
+  return [...lines, ...describeNotCompared(notCompared)];
 }
 
 function totals(plan: Plan): string {

@@ -1,5 +1,4 @@
 // Describes a step in one sentence, for the plan and as the name of its play in the playbook.
-import { codeSpan } from "../../../support/markdown.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 import { handoverText } from "./handovers.ts";
@@ -13,9 +12,6 @@ export interface NameStyle {
 
 /** `zk[1..3]` */
 const plain: NameStyle = { service: (name) => name, nodes: joinNames };
-
-/** For Markdown. */
-export const asCode: NameStyle = { service: codeSpan, nodes: (names) => codeSpan(joinNames(names)) };
 
 /** For example, `zookeeper: rolling restart of z[1..3], leader last`, which any details follow after semicolons. */
 export function stepText(step: Step, style: NameStyle = plain): string {

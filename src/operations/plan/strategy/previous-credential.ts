@@ -14,18 +14,22 @@ export function credentialChanges({ changes, target }: PlannedChange): readonly 
   return changes.filter(({ name }) => name === credential || name === principal || secrets.includes(name));
 }
 
-/** False if the deployed credential has a digest that can't be compared. A missing secret alone doesn't count as a change. */
+/** If a value is unknown, the secrets that the settings refer to decide. */
 export function acceptsPreviousCredential(masters: PlannedChange, client: PlannedChange): boolean {
   const accepted = masters.service.options["credentials"];
-  return accepted instanceof Secret && credentialsIn(accepted).some((each) => wasUsedBy(client, each));
+  return accepted instanceof Secret && credentialsIn(accepted).some((each) => wasUsedBy(client, each, masters));
 }
 
-function wasUsedBy(client: PlannedChange, candidate: SecretCredential): boolean {
+function wasUsedBy(client: PlannedChange, candidate: SecretCredential, masters: PlannedChange): boolean {
   const { credential, principal = "", secrets = [] } = client.target.contracts.registration ?? {};
   const had = (name: string, value: RecordValue | undefined): boolean => {
     const previous = client.previous?.options[name];
     if (previous === undefined || value === undefined) return false;
-    return isSameValue(previous, value) ?? (previous instanceof Secret && !isKnown(previous));
+    const isSame = isSameValue(previous, value);
+    if (isSame !== undefined) return isSame;
+    const [reference, offered] = [client.previous?.references?.[name], masters.service.references?.["credentials"]];
+    if (reference === undefined || offered === undefined) return previous instanceof Secret && !isKnown(previous);
+    return ` ${offered} `.includes(` ${reference} `);
   };
   if (credential !== undefined) return had(credential, credentialFile(client, credential, candidate));
   return had(principal, candidate.principal) && secrets.some((name) => had(name, candidate.secret));

@@ -25,6 +25,7 @@ import { finalSettings, phasesFor } from "./phases.ts";
 import { sufficientVoters } from "./membership.ts";
 import { overlapFor, type Overlap } from "./overlap.ts";
 import type { Rotation } from "../certificates/rotation.ts";
+import type { TransitionRule } from "../../../compiler/catalog/option.ts";
 
 export interface GroupChange {
   /** See `groupOf`. */
@@ -46,6 +47,8 @@ export interface Strategy {
   readonly pauses: boolean;
   /** Whether restarted services can't communicate with the services that haven't restarted yet. */
   readonly splitsGroup: boolean;
+  /** The titles of the rules with which old and new services can't form one quorum, or elect one leader. */
+  readonly incompatibilities: readonly string[];
   /** See `sufficientVoters`. */
   readonly sufficientVoters: number;
   /** If the group takes part in a CA rotation: the purpose of each phase, and of the last restart. */
@@ -62,6 +65,7 @@ export const rollingStrategy: Strategy = {
   comesLast: false,
   pauses: false,
   splitsGroup: false,
+  incompatibilities: [],
   sufficientVoters: 0,
   blockers: [],
 };
@@ -87,6 +91,7 @@ export function strategyFor(
     comesLast: rules.some(waitsForOthers),
     pauses: areSeveral && (movesFramework || rules.some(({ stops }) => stops)),
     splitsGroup: swapsCa || rules.some(({ apart }) => apart) || (areSeveral && changes.some(hasMoved)),
+    incompatibilities: rules.filter(separatesPeers).map(({ title }) => title),
     sufficientVoters: sufficientVoters(changes, voters),
     rotation: rotation === undefined || swapsCa ? undefined : stagesOf(rotation, phases),
     blockers: [...blockersFor(changes, rules, voters, phases), ...(rotation?.blockers ?? [])],
@@ -110,6 +115,11 @@ function stagesOf(rotation: Rotation, phases: readonly Phase[]): readonly Rotati
     settings.values().every((nodeSettings) => nodeSettings.length === 0);
   const final = names.length === 0 ? rotation.phases.find(isEmpty) : rotation.phases.findLast(isEmpty);
   return [...names, final?.name ?? "drop-old-ca"];
+}
+
+/** A phase with `until` serves the clients or the other roles, and not the peers. */
+function separatesPeers({ apart, stops, rounds }: TransitionRule): boolean {
+  return apart === true || stops === true || rounds?.some(({ until }) => until === undefined) === true;
 }
 
 /** Whether the address, port, ensemble, path or ID by which its peers find a service changes. */

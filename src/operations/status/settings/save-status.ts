@@ -43,7 +43,8 @@ function isAbout({ service, serviceName }: StateLine, desired: ServiceRecord): b
 
 /** Unreported settings come from the last rollout, or else from the cluster file. */
 function merged({ record, notKnown }: ServiceStatus, previous: ServiceRecord | undefined): ServiceRecord {
-  if (previous === undefined) return record;
+  // Only a rollout uses up the cluster file's `allow` comments.
+  if (previous === undefined) return { ...record, consents: undefined };
   const hidden = new Set(notKnown);
   const options = [
     ...Object.entries(record.options).filter(([name]) => !hidden.has(name)),

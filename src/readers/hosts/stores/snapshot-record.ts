@@ -109,11 +109,11 @@ function describeOmitted(
     .nodes.filter(({ name, address = name }) => isOmitted(name) && !present.has(name) && !present.has(address))
     .map((node) => {
       const services = node.services.flatMap((service) => {
-        const { name, program, role, instance } = service;
+        const { name, program, role, instance, consents } = service;
         const list = lists.get(`${program} ${role}`);
         const id = list?.find(({ host }) => host === (node.address ?? node.name))?.id;
         if (list !== undefined && id === undefined) return [];
-        return { name, program, role, instance, id, ...forgetSettings(service) };
+        return { name, program, role, instance, id, consents, ...forgetSettings(service) };
       });
       return { ...node, services };
     });

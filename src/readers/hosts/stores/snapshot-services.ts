@@ -82,8 +82,10 @@ function readNode(
   programs: ReadonlyMap<string, string>,
 ): SavedNode {
   const byKind = groupBy(entries, ({ kind }) => kind);
+  const consents = byKind.get("allow")?.map(({ name }) => name);
   const declared = (byKind.get("service") ?? []).map(({ name, details: release, content }) => ({
     ...readServiceFacts(name, content),
+    ...(consents && { consents }),
     name,
     release,
   }));

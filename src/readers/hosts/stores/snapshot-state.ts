@@ -1,9 +1,9 @@
 // Reads a snapshot as the earlier state of a cluster.
-import { statefulSessions } from "../../../compiler/checks/clients/client-sessions.ts";
+import { activeSessions } from "../../../compiler/checks/clients/client-sessions.ts";
 import { comparisonSkipped } from "../../../compiler/checks/codes.ts";
 import type { Candidate } from "../../../compiler/checks/history.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
-import { readIntactEntries } from "../../../compiler/emit/snapshot-entries.ts";
+import { readIntactEntries, hasEndLine } from "../../../compiler/emit/snapshot-entries.ts";
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
 import { optionsWith } from "../../../compiler/model/option-relations.ts";
 import type { ClusterRecord } from "../../../compiler/record/record.ts";
@@ -25,15 +25,23 @@ export function snapshotState(saved: string, path?: string, selected?: ReadonlyS
     recover(cluster, targets) {
       const entries = readEntries(text);
       if (entries === undefined) {
-        const message = `${path ?? "the snapshot"} was edited or has a merge conflict`;
+        const message = `${path ?? "the snapshot"} was edited, is cut off or has a merge conflict`;
         const help = "restore the snapshot of the deployed version from Git, and then update it";
         return { problem: { code: comparisonSkipped.code, message, help } };
       }
       const record = recoverRecord(entries, cluster, selected, targets);
       const compared = record.nodes.filter(({ name }) => selected?.has(name) !== false);
-      const clients = recordsClients(entries) ? [] : statefulSessions(cluster).map(({ client }) => client.name);
+      const clients = recordsClients(entries) ? [] : activeSessions(cluster).map(({ client }) => client.name);
       const paths = clients.map((name) => `the earlier path of client ${name}`);
-      const gaps = [...describeUnknown(compared, targets), ...paths].map(
+      // Without an end line, a node without services may be the trace of a cut.
+      const idle = hasEndLine(text)
+        ? []
+        : compared.filter(({ services }) => services.length === 0).map(({ name }) => name);
+      const cut =
+        idle.length > 0 || (compared.length === 0 && !hasEndLine(text))
+          ? [`any services of ${joinNames(idle) || "the nodes"}`]
+          : [];
+      const gaps = [...describeUnknown(compared, targets), ...cut, ...paths].map(
         (subject) => `${subject} can't be read from the snapshot, so an unsafe change wouldn't be detected`,
       );
       return { record, gaps };

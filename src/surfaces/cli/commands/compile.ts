@@ -122,7 +122,6 @@ async function run(cli: CliContext, { operands: [file], flags }: Call): Promise<
   return 0;
 }
 
-/** A directory without an earlier state of this cluster, as in a fresh clone, leaves the snapshot to compare with. */
 async function readEarlierStates(
   { folder }: CliContext,
   file: string,
@@ -134,7 +133,7 @@ async function readEarlierStates(
   if (flags["undeployed"] === true && !isDeployed) return undefined;
   const compiled = historyToReplace(opened, flags["force"] === true);
   const undo = isDeployed ? undefined : undoAdvice(file, opened.folder, flags);
-  const isOwn = compiled !== undefined && flags["force"] !== true;
+  const isOwn = isDeployed && flags["force"] !== true;
   const snapshot = isOwn ? undefined : await pairedSnapshot(folder, file, flags);
   return comparing([compiled && { ...compiled, undo }, snapshot], isPlaybook && isDeployed);
 }

@@ -34,6 +34,11 @@ test("an integer can't have a fraction or quotes", () => {
   expect(valueOrError(word("99999999999999999999"), option({ type: "integer" }))).toContain("wrong-type");
 });
 
-test("a number keeps its digits", () => {
-  expect(valueOrError(word("0.10"), option({ type: "number" }))).toBe("0.10");
+test.each([
+  ["0.10", "0.1"],
+  ["16.0", "16"],
+  ["100", "100"],
+  ["0.12345678901234567890123", "0.12345678901234567890123"],
+])("the number %s is written as %s", (text, written) => {
+  expect(valueOrError(word(text), option({ type: "number" }))).toBe(written);
 });

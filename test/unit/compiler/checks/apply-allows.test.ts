@@ -91,6 +91,6 @@ test("a comment about a change is only unused if there is a previous compile wit
       (diagnostic) => inWords(diagnostic).code,
     );
   expect(codes()).toEqual([]);
-  expect(codes(program.replace("main on m[1..3]", "main on m1"))).toEqual([]);
+  expect(codes(program.replace("main on m[1..3]", "main on m1").replace(/#.*/, ""))).toEqual([]);
   expect(codes(program)).toEqual(["allow-unused"]);
 });

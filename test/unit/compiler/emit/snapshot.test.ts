@@ -6,7 +6,6 @@ import { snapshotDifference } from "../../../../src/compiler/emit/snapshot-diff.
 import { generate } from "../../../../src/compiler/generate/generate.ts";
 import type { ClusterTrees, NodeTree, TreeFile } from "../../../../src/compiler/generate/tree.ts";
 import { expandPattern } from "../../../../src/compiler/link/names/patterns.ts";
-import { groupBy } from "../../../../src/support/group-by.ts";
 import { mask } from "../../../../src/support/secret.ts";
 import { snapshotInBrowser as snapshot } from "../../../helpers/library.ts";
 import { analysisOf } from "../../../helpers/analyze.ts";
@@ -24,7 +23,12 @@ function treesOf(nodes: readonly Node[]): ClusterTrees {
     record: { services: [] },
     files: node.files.map((file) => ({ ...defaults, ...file })),
   }));
-  return { cluster: "c", nodeNames: nodes.map(({ node }) => node), nodes: () => trees as unknown as NodeTree[] };
+  return {
+    cluster: "c",
+    nodeSets: () => new Map(),
+    nodeNames: nodes.map(({ node }) => node),
+    nodes: () => trees as unknown as NodeTree[],
+  };
 }
 
 function expand(patterns: string): readonly string[] {
@@ -40,11 +44,18 @@ function restore(text: string): Record<string, string> {
     list.trim().split(/\s+/).join(", "),
   );
   const addresses = new Map<string, string | undefined>();
-  for (const [, names = "", at = ""] of joined.matchAll(/^node (\S+)(?: at (\S+))?$/gm))
+  const groups = new Map<string, string[]>();
+  for (const [, names = "", at = "", sets = ""] of joined.matchAll(/^node (\S+)(?: at (\S+))?(?: in (.*))?$/gm)) {
     for (const [index, name] of expand(names).entries()) addresses.set(name, expand(at)[index]);
-  const groups = groupBy([...joined.matchAll(/^on (.*)\nservice (\S+)/gm)], ([, , service]) => `{{${service}}}`);
-  const nodesOf = (list: string): readonly string[] =>
-    list.split(", ").flatMap((item) => groups.get(item)?.flatMap(([, own = ""]) => expand(own)) ?? expand(item));
+    for (const set of ["all nodes", ...sets.split(", ")])
+      groups.set(set, [...(groups.get(set) ?? []), ...expand(names)]);
+  }
+  const nodesOf = (selector: string): readonly string[] => {
+    const [included = [], excluded = []] = selector
+      .split(" except ")
+      .map((list) => list.split(", ").flatMap((item) => groups.get(item) ?? expand(item)));
+    return included.filter((node) => !excluded.includes(node));
+  };
   const files: Record<string, string> = {};
   for (const [, nodes = "", section = ""] of joined.matchAll(/^on (.*)\n((?:(?!on ).*\n)*)/gm)) {
     for (const [, heading = "", body = ""] of section.matchAll(/^((?:file|link|library) .*)\n((?: .*\n)*)/gm)) {
@@ -165,9 +176,7 @@ test("without secrets, the golden cases have the same files, modes and owners as
     const text = await snapshot({ ...input, files: { ...files, ...given.otherFiles } });
     expect(withoutSecrets(restore(text)), name).toEqual(withoutSecrets(restore(printSnapshot(generate(checked)))));
     expect(Object.keys(restore(text)).sort(), name).toEqual(Object.keys(filesOf(generate(checked))).sort());
-    expect(snapshotDifference("s", text, `${text}\non zz\n`.replace("\n\n", "\n\nnode zz\n")), name).toBe(
-      "zz: added node\n",
-    );
+    expect(snapshotDifference("s", text, text.replace("\n\n", "\n\nnode zz\n")), name).toMatch(/^zz: added node.*\n$/);
     compared++;
   }
   expect(compared).toBeGreaterThan(20);
@@ -260,7 +269,7 @@ client operators at 10.9.0.0/24 { uses = [main, masters, agents, marathon, tasks
 
   test("a snapshot that names the agents in every heading has the same nodes", async () => {
     const text = await printed(fleet("1..200"));
-    const old = text.replaceAll(/\{\{mesos-(?:agent|slave)\}\}/g, "a[1..200]");
+    const old = text.replaceAll("on all agents", "on a[1..200]");
     expect(old).not.toBe(text);
     expect(snapshotDifference("s", old, await printed(fleet("1..201")))).toMatch(/^a201: added node at /);
   });
@@ -300,14 +309,16 @@ framework marathon on m[1..2] { mesos_user = root }`;
 
   test("adds no changes to a comparison, unlike the nodes of each file", async () => {
     const text = await printed(example);
-    const [head, ...sections] = text.split(/(?=\non )/);
-    const reversed = head + sections.toReversed().join("");
+    const [head, ...sections] = text.replace(/\nend of snapshot\n$/, "").split(/(?=\non )/);
+    const reversed = `${head}${sections.toReversed().join("")}\nend of snapshot\n`;
     expect(snapshotDifference("s", reversed, text)).toMatch(/^s was edited/);
     expect(snapshotDifference("s", reversed, await printed(example.replace("on m[1..2]", "on m*")))).toMatch(
       /^marathon: added on m3/,
     );
     const [file] = /\nfile \/etc\/default\/marathon .*\n(?: .*\n)*/.exec(text) ?? [""];
-    expect(snapshotDifference("s", text.replace(file, "") + file, text)).toContain("m3: removed file");
+    expect(snapshotDifference("s", text.replace(file, "").replace(/\nend of snapshot/, `${file}$&`), text)).toContain(
+      "m3: removed file",
+    );
   });
 });
 

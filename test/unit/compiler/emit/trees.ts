@@ -42,7 +42,7 @@ export function nodeTree(
 
 /** The trees of a whole cluster. */
 export function treesOf(...nodes: readonly NodeTree[]): ClusterTrees {
-  return { cluster: "test", nodeNames: nodes.map((node) => node.node), nodes: () => nodes };
+  return { cluster: "test", nodeSets: () => new Map(), nodeNames: nodes.map((node) => node.node), nodes: () => nodes };
 }
 
 /** Trees with their files by path. */
@@ -55,6 +55,7 @@ export function largeCluster(count: number, salt = ""): ClusterTrees {
   const nodeNames = Array.from({ length: count }, (_, index) => `slave${index + 1}`);
   return {
     cluster: "large",
+    nodeSets: () => new Map(),
     nodeNames,
     *nodes() {
       for (const node of nodeNames) yield largeNode(node, salt);

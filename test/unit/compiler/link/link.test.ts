@@ -8,15 +8,15 @@ const walkthrough = `cluster walkthrough {
   os = centos6
   versions { zookeeper = 3.4.6  mesos = 0.23.0  marathon = 0.10.0  chronos = 2.4.0 }
 }
-node master[1..3] at 192.168.5.[51..53]
-node slave[1..3]  at 192.168.5.[54..56]
+node master[1..3] at 192.0.2.[51..53]
+node slave[1..3]  at 192.0.2.[54..56]
 ensemble main on master[1..3] { packaging = tarball  prefix = "/opt/zookeeper-3.4.6" }
 masters on master[1..3] { work_dir = "/var/lib/mesos" }
 agents on slave[1..3] { hostname = "\${node.name}" }
 framework marathon on master[1..2]
 framework chronos  on master1 { http_port = 4400 }
 `;
-const servers = "192.168.5.51:2181,192.168.5.52:2181,192.168.5.53:2181";
+const servers = "192.0.2.51:2181,192.0.2.52:2181,192.0.2.53:2181";
 
 describe("the walkthrough", () => {
   const cluster = clusterOf(walkthrough);
@@ -34,14 +34,14 @@ describe("the walkthrough", () => {
   it.each([
     ["masters", "master2", "zk", `zk://${servers}/mesos`],
     ["masters", "master2", "quorum", "2"],
-    ["masters", "master2", "ip", "192.168.5.52"],
-    ["masters", "master2", "hostname", "192.168.5.52"],
+    ["masters", "master2", "ip", "192.0.2.52"],
+    ["masters", "master2", "hostname", "192.0.2.52"],
     ["agents", "slave3", "master", `zk://${servers}/mesos`],
     ["agents", "slave3", "hostname", "slave3"],
-    ["agents", "slave3", "ip", "192.168.5.56"],
+    ["agents", "slave3", "ip", "192.0.2.56"],
     ["marathon", "master1", "zk", `zk://${servers}/marathon`],
     ["marathon", "master1", "master", `zk://${servers}/mesos`],
-    ["marathon", "master1", "hostname", "192.168.5.51"],
+    ["marathon", "master1", "hostname", "192.0.2.51"],
     ["chronos", "master1", "zk_hosts", servers],
     ["chronos", "master1", "zk_path", "/chronos"],
     ["chronos", "master1", "http_port", "4400"],

@@ -127,7 +127,7 @@ describe("plan", () => {
   ])("%s doesn't affect clients", async (_, before, after, restarts) => {
     const text = await plan(before, after);
     expect(text.match(/\w+(?= restart of)/g)?.join(" ")).toBe(restarts);
-    expect(text).not.toMatch(/way-unsafe|-secret|clients/i);
+    expect(text).not.toMatch(/way-unsafe|-secret|clients(?! authenticate)/i);
   });
 
   test("blocks the removal of a password that the phases need", async () => {

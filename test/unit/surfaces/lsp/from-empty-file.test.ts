@@ -14,7 +14,7 @@ const [ensembleStarter, mesosStarter] = ["cluster with a ZooKeeper ensemble", "c
 
 async function declareOperators(writer: Writer, uses: string): Promise<void> {
   writer.moveTo(/$/, "\n");
-  await writer.complete("client", { 1: "operators", 0: "10.9.0.0/24 {}" });
+  await writer.complete("client", { 1: "operators", 0: "198.51.100.0/24 {}" });
   writer.moveTo(/client operators.*\{/);
   await writer.complete("uses", { 0: `[${uses}]` });
 }
@@ -22,12 +22,17 @@ async function declareOperators(writer: Writer, uses: string): Promise<void> {
 const steps: Readonly<Record<string, readonly [example: string, write: (writer: Writer) => Promise<unknown>]>> = {
   "ensemble-starter": [
     ensemble,
-    (writer) => writer.complete(ensembleStarter, { 5: "10.0.0.[11..13]", 7: "10.30.0.0/24", 8: "10.9.0.0/24" }),
+    (writer) => writer.complete(ensembleStarter, { 5: "192.0.2.[11..13]", 7: "203.0.113.0/24", 8: "198.51.100.0/24" }),
   ],
   "mesos-starter": [
     mesos,
     (writer) =>
-      writer.complete(mesosStarter, { 7: "10.0.0.[11..13]", 9: "1..20", 10: "10.0.0.[21..40]", 11: "10.9.0.0/24" }),
+      writer.complete(mesosStarter, {
+        7: "192.0.2.[11..13]",
+        9: "1..20",
+        10: "192.0.2.[21..40]",
+        11: "198.51.100.0/24",
+      }),
   ],
   "ensemble-steps": [
     ensemble,
@@ -35,7 +40,7 @@ const steps: Readonly<Record<string, readonly [example: string, write: (writer: 
       await writer.complete("ensemble", { 0: "zk*" });
       await writer.fix("Declare `cluster zk {}`");
       await writer.fix("Declare `node zk[1..3] at …`");
-      writer.fill("10.0.0.[11..13]");
+      writer.fill("192.0.2.[11..13]");
       writer.moveTo(/\{/);
       await writer.complete("os");
       await writer.complete("debian13");
@@ -47,7 +52,7 @@ const steps: Readonly<Record<string, readonly [example: string, write: (writer: 
       writer.moveTo(/tarball/, "  ");
       await writer.complete("version", { 0: "3.9.7" });
       writer.moveTo(/$/, "\n");
-      await writer.complete("client", { 1: "app", 0: "10.30.0.0/24 {}" });
+      await writer.complete("client", { 1: "app", 0: "203.0.113.0/24 {}" });
       writer.moveTo(/client app.*\{/);
       await writer.complete("zk", { 0: "main/app" });
       await declareOperators(writer, "main");
@@ -67,10 +72,10 @@ const steps: Readonly<Record<string, readonly [example: string, write: (writer: 
       writer.moveTo(/$/, "\n");
       await writer.complete("masters", { 0: "m*" });
       await writer.fix("Declare `node m[1..3] at …`");
-      writer.fill("10.0.0.[11..13]");
+      writer.fill("192.0.2.[11..13]");
       await writer.fix("Declare `ensemble main on m* { packaging = tarball  version = 3.9.7 }`");
       writer.moveTo(/node m.*/, "\n");
-      await writer.complete("node", { 1: "a[1..20]", 0: "10.0.0.[21..40]" });
+      await writer.complete("node", { 1: "a[1..20]", 0: "192.0.2.[21..40]" });
       writer.moveTo(/$/, "\n");
       await writer.complete("agents", { 0: "a*" });
       writer.moveTo(/$/, "\n");
@@ -123,7 +128,7 @@ test.each([ensembleStarter, mesosStarter])("without snippets, `%s` lacks only it
   const writer = createWriter("# Ours.\r\n|", { capabilities: {} });
   expect(await writer.complete(label)).not.toMatch(/\$|[^\r]\n/);
   expect(new Set(writer.errors())).toEqual(new Set(["syntax-error"]));
-  writer.fill("10.0.0.[1..3]");
+  writer.fill("192.0.2.[1..3]");
   writer.fill("10.0.1.[1..3]");
   writer.fill("10.0.2.[1..3]");
   expect(writer.errors()).toEqual([]);

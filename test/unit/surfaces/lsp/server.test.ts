@@ -603,7 +603,7 @@ test("an edit is compared with the output directory next to the cluster file, fr
 test.each([
   [{}, ["state-moved"]],
   [{ limit: "70" }, []],
-])("with the definitions %j, a safe move gives %j, and the plan has its notice", async (definitions, codes) => {
+])("with the definitions %j, a safe move gives %j, and the plan has its warning", async (definitions, codes) => {
   const before = `cluster p { os = ubuntu26.04  firewall = none }
 let limit = 60
 node zk[1..3] at 10.0.0.[1..3]
@@ -614,13 +614,13 @@ ensemble main on zk* { maxClientCnxns = $limit }
   await editor.open("c.mesos", before.replace("$limit", '$&  dataDir = "/data/zk"'));
   const note = expect.stringContaining("note: compared with the last compile (out/)");
   expect(await editor.diagnostics("c.mesos")).toMatchObject(
-    codes.map((code) => ({ code, severity: 3, message: note })),
+    codes.map((code) => ({ code, severity: 2, message: note })),
   );
   const textDocument = { uri: editor.uri("c.mesos") };
   const lenses = await editor.request<CodeLens[]>("textDocument/codeLens", { textDocument });
   const lens = lenses.find(({ range }) => range.start.line === 0);
   const { command } = await editor.request<CodeLens>("codeLens/resolve", lens);
-  expect(await editor.request("workspace/executeCommand", command)).toContain("information[state-moved]");
+  expect(await editor.request("workspace/executeCommand", command)).toContain("warning[state-moved]");
 });
 
 test("an editor that can't open documents gets no explanations and code lenses", async () => {

@@ -151,7 +151,6 @@ export class Checkout {
     const isUpToDate = async (): Promise<boolean> =>
       exitCode === 0 && (await this.run(`${words} --check`)).exitCode === 0;
     if (isCompile) signs.push(isUntouched && !(await isUpToDate()));
-    // Otherwise, the next command would compare with this output instead of the snapshot.
     if (this.state === "snapshot") this.remove("out");
 
     const isConsistent = exitCode !== 2 && new Set(signs).size === 1;

@@ -7,11 +7,12 @@ import { badExamples } from "../../../helpers/examples.ts";
 import { editCluster } from "../../../helpers/oracle/edits.ts";
 import { generateCluster } from "../../../helpers/oracle/generate.ts";
 import { harmlessEdits, prepareFor } from "../../../helpers/oracle/harmless-edits.ts";
-import type { Cluster } from "../../../helpers/oracle/model.ts";
+import { type Cluster, activeRoles } from "../../../helpers/oracle/model.ts";
 import { printCluster } from "../../../helpers/oracle/print.ts";
 import { Random } from "../../../helpers/oracle/random.ts";
 import { clusterFile, pairedChanges, secrets, singleChanges, tlsChanges } from "../../operations/plan/order/changes.ts";
 import type { Change } from "../../operations/plan/order/changes.ts";
+import { dataEdit } from "./data-edits.ts";
 
 /** The main file, cluster.mesos, comes first. */
 export type Files = Readonly<Record<string, string>>;
@@ -24,6 +25,10 @@ export interface Edit {
   readonly newCa?: "keys kept" | "keys lost";
   /** Set if the verdict is known in advance. */
   readonly isBlocked?: boolean;
+  /** Set if it is known in advance whether the edit has a warning. */
+  readonly isWarned?: boolean;
+  /** A second change, which is proposed after the first was merged with its `allow` comments. */
+  readonly next?: (merged: Files) => Omit<Edit, "before">;
 }
 
 /** The `env:` secrets of all edits. */
@@ -38,6 +43,15 @@ function replacing(name: string, isBlocked: boolean, source: string, replacement
   let edited = source;
   for (const [from, to] of Object.entries(replacements)) edited = edited.replaceAll(from, to);
   return { name, isBlocked, before: { "cluster.mesos": source }, after: { "cluster.mesos": edited } };
+}
+
+/** Follows an edit with a second one of the same kind, which the first one's comments must not accept. */
+function twice(first: Edit, replacements: Files): Edit {
+  const { name, isBlocked = false } = first;
+  return {
+    ...first,
+    next: (merged) => replacing(`${name} again`, isBlocked, merged["cluster.mesos"] ?? "", replacements),
+  };
 }
 
 /** Makes the edit in a base, and judges it in an environment that amends the base. */
@@ -95,10 +109,30 @@ const ownTls = `sslQuorum = true
   ssl.quorum.keyStore.location = secret("env:KEYSTORE")
   ssl.quorum.trustStore.location = file("ca.pem")`;
 const peers = 'peer_users { a = secret("env:A") }';
+const withApplication = `${zookeeper()}client app at 10.30.0.0/24 { zk = main/app }\n`;
+const withCpus = mesos.replace("on a*", "on a* { resources { cpus = 16 } }");
+const credential = '{ principal: agent, secret: secret("env:A") }';
+const withCredentials = mesos
+  .replace("masters on m*", `$& { authenticate_agents = true  credentials = [${credential}] }`)
+  .replace("on a*", `$& { credential = ${credential} }`)
+  .replace(/^framework.*\n|, marathon/gm, "");
 const fiveServers = { "[1..3]": "[1..5]", "[11..13]": "[11..15]" };
 
 export const listedEdits: readonly Edit[] = [
-  replacing("Marathon is renamed", true, mesos, { "marathon on": "marathon as web on", "marathon]": "web]" }),
+  twice(replacing("Marathon is renamed", true, mesos, { "marathon on": "marathon as web on", "marathon]": "web]" }), {
+    web: "shop",
+  }),
+  twice(replacing("an application's path changes", true, withApplication, { "/app": "/app2" }), { "/app2": "/app3" }),
+  twice(replacing("the agents' secret changes", true, withCredentials, { "env:A": "env:B" }), {
+    "env:B": "env:PASSWORD",
+  }),
+  replacing("Marathon is deleted", true, mesos, { "framework marathon": "# framework marathon", ", marathon]": "]" }),
+  replacing("a second ensemble is deleted", true, twoEnsembles, { "ensemble b": "# ensemble b" }),
+  { ...replacing("the servers get a new port", false, zookeeper(), { "{  }": "{ peerPort = 2889 }" }), isWarned: true },
+  {
+    ...replacing("a number is spelled differently", false, withCpus, { "= 16": "= 16.0" }),
+    isWarned: false,
+  },
   replacing("all servers get new addresses", true, zookeeper(), { "10.0.0.": "10.0.1." }),
   replacing("all servers of an external ensemble are replaced", true, external, { "10.1.0.": "10.2.0." }),
   replacing("an agent is rebuilt at a new address", false, mesos, { "[21..23]": "[21,22,33]" }),
@@ -181,7 +215,17 @@ function orderedEdit(random: Random): Edit {
   return fromChange(random.pick(random.pick([singleChanges, pairedChanges, pairedChanges, tlsChanges])));
 }
 
-const generators = [anyEdit, harmlessEdit, anyEdit, orderedEdit];
+/** Deletes a role, which is blocked if it has data, and a warning otherwise. */
+function removal(random: Random): Edit {
+  const cluster = generateCluster(random);
+  const before = filesOf(cluster);
+  const role = random.pick(activeRoles(cluster));
+  cluster.roles = cluster.roles.filter((other) => other !== role);
+  const hasData = role.kind === "ensemble" ? role.hosts.length > 0 : role.kind === "masters";
+  return { name: `remove ${role.kind}`, before, after: filesOf(cluster), ...(hasData && { isBlocked: true }) };
+}
+
+const generators = [anyEdit, harmlessEdit, dataEdit, anyEdit, orderedEdit, removal];
 
 /** Both versions of the cluster compile if there is no earlier state. */
 export function generateEdit(seed: number, index: number): Edit {

@@ -51,7 +51,7 @@ export async function runTrial(edit: Edit, context: Context): Promise<Trial> {
     ...(hasSecrets ? states.slice(1).map((state) => repository.copyWith(state, false)) : []),
   ];
 
-  // 3. Compare the verdicts. While the edit is blocked, add the comments that one of the commands asks for, and compare again.
+  // 3. Compare the verdicts. While the edit has an error or a warning, add the comments that one of the commands asks for, and compare again.
   // The comment for `service-reassigned` can take a second one, for `way-unsafe`.
   let files = edit.after;
   for (;;) {
@@ -59,8 +59,8 @@ export async function runTrial(edit: Edit, context: Context): Promise<Trial> {
     compareVerdicts(trial, observations);
     trial.rounds.push(observations);
     if (context.runsJob) await tryJob(trial, repository, observations, context);
-    if (!context.continues) return trial;
-    const blocked = observations.filter(({ result }) => result === "blocked");
+    if (!context.continues && edit.next === undefined) return trial;
+    const blocked = observations.filter((each) => each.result === "blocked" || hasWarning(each));
     if (blocked.length === 0) break;
     if (trial.rounds.length === 3) return fail(trial, "allow", "it stays blocked", blocked);
     files = withAllowComments(files, context.random.pick(blocked).findings);
@@ -70,7 +70,16 @@ export async function runTrial(edit: Edit, context: Context): Promise<Trial> {
       checkout.write({ "cluster.snap": repository.read("cluster.snap") });
   }
 
-  // 4. The last compile and the snapshot now have the edit. Undo it.
+  // 4. Merge the edit with its comments, and judge the next one.
+  if (edit.next !== undefined) {
+    const folder = join(context.folder, "next");
+    const second = await runTrial({ ...edit.next(files), before: files }, { ...context, folder, continues: false });
+    trial.failures.push(...second.failures);
+    if (files !== edit.after) trial.covered.push(`after a consent: ${second.rounds[0]?.[0]?.result}`);
+  }
+  if (!context.continues) return trial;
+
+  // 5. The last compile and the snapshot now have the edit. Undo it.
   for (const checkout of checkouts) {
     if (!checkout.hasSecrets || (checkout.state !== "last compile" && checkout.state !== "snapshot")) continue;
     await replaceFiles(checkout, files, edit.before);
@@ -125,6 +134,13 @@ function compareVerdicts(trial: Trial, observations: readonly Observation[]): vo
   const { isBlocked } = trial.edit;
   if (trial.rounds.length === 0 && isBlocked !== undefined && isBlocked !== (reference.result === "blocked"))
     fail(trial, "verdict", `it should be ${isBlocked ? "blocked" : "accepted"}`, [reference]);
+  const { isWarned } = trial.edit;
+  if (trial.rounds.length === 0 && isWarned !== undefined && isWarned !== hasWarning(reference))
+    fail(trial, "verdict", `it should have ${isWarned ? "a" : "no"} warning`, [reference]);
+}
+
+function hasWarning({ findings }: Observation): boolean {
+  return findings.some(({ severity }) => severity === "warning");
 }
 
 /**
@@ -165,7 +181,8 @@ async function tryUndo(trial: Trial, checkout: Checkout, { editors, random }: Co
   const command = random.pick(checkout.commands);
   const rejected = await checkout.observe(command, editors.withSecrets);
   if (rejected.result === "accepted") return;
-  const [, advice] = /if that version was never deployed, run `mesosc ([^`]+)`$/m.exec(rejected.output) ?? [];
+  const [, advice] =
+    /(?:that version|the last compile) was never deployed, run `mesosc ([^`]+)`$/m.exec(rejected.output) ?? [];
   if (advice === undefined) return void fail(trial, "undo", "no command is suggested", [rejected]);
   const { exitCode, messages } = await checkout.run(advice);
   const repeated = await checkout.observe(command, editors.withSecrets);
@@ -196,7 +213,11 @@ async function tryJob(
   // `compareVerdicts` has compared this plan with the one that a rollout follows.
   const plan = observations.findLast(({ checkout }) => checkout.state === "revision") as Observation;
   const isBlocked = plan.result === "blocked";
-  if (passed === isBlocked || comments.length !== 1 || comments.join().includes("### Blocked") !== isBlocked)
+  if (
+    passed === (isBlocked || hasWarning(plan)) ||
+    comments.length !== 1 ||
+    comments.join().includes("### Blocked") !== isBlocked
+  )
     fail(trial, "job", `the job ${passed ? "passes" : "fails"} with ${comments.length} comments:\n${log}`, [plan]);
   trial.covered.push(`job: ${passed ? "passes" : "fails"}`);
 }

@@ -195,7 +195,7 @@ def _goal(records: Iterable[Record]) -> str:
 
     Secrets are hashed with a random key that can differ between checkouts, so SECRETS is only comparable if KEY is the same.
     """
-    text = "\n".join(sorted(each.line for each in records))
+    text = "\n".join(sorted(each.with_service(consents=None).line for each in records))
     settings, secret = digest(_KEYED_DIGEST.sub("", text)), _KEYED_DIGEST.search(text)
     return f"{settings}.{secret[1]}.{digest(text)}" if secret else settings
 

@@ -235,7 +235,7 @@ def is_due_before_removal(cluster: Cluster, host: str, service: str) -> bool:
 
 def _settings(record: Record) -> str:
     """Leaves out the digests of files and secrets, which depend on the checkout."""
-    ignored = ("files", "role", "ensembles", "aliasedServers")
+    ignored = ("files", "role", "ensembles", "aliasedServers", "consents", "references")
     settings = {name: value for name, value in record.service.items() if name not in ignored}
     return SECRET.sub("", json.dumps(settings, sort_keys=True))
 

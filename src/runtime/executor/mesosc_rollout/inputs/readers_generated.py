@@ -92,6 +92,8 @@ read_service_record = fields.object_of({
     "access": fields.map_of(fields.map_of(read_record_text)),
     "ensembles": fields.map_of(fields.read_string),
     "aliasedServers": fields.list_of(fields.read_string),
+    "consents": fields.list_of(fields.read_string),
+    "references": fields.map_of(fields.read_string),
     "joined": fields.read_integer,
 }, required=["name", "program"])
 

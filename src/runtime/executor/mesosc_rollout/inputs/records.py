@@ -19,6 +19,9 @@ BUNDLE = "bundle@"
 SECRET = re.compile(r'\{"secret": "([^":]*):?([^"]*)"\}')
 """The digest of a secret, in two parts: the fingerprint of the key, and the digest itself."""
 
+NOT_SETTINGS = frozenset({"role", "files", "clients", "access", "ensembles", "aliasedServers", "consents", "references", "joined"})
+"""The fields of a service's record that don't configure the service."""
+
 
 class NewerFormatError(ValueError):
     pass
@@ -185,7 +188,7 @@ def _pairs(left: Record, right: Record) -> list[tuple[str, object, object]]:
     """
     pairs: list[tuple[str, object, object]] = []
     shared = left.service.keys() & right.service.keys()
-    for section in sorted(shared - {"role", "files", "clients", "access", "ensembles", "aliasedServers", "joined"}):
+    for section in sorted(shared - NOT_SETTINGS):
         old, new = left.service[section], right.service[section]
         if not (isinstance(old, dict) and isinstance(new, dict)):
             pairs.append((section, old, new))

@@ -199,13 +199,14 @@ def _subject(names: Sequence[str]) -> str:
 
 
 def with_history(record: Record, state: State) -> Record:
-    """Copies two fields from the service's earlier record to its new one.
+    """Copies the fields that no step changes from the service's earlier record to its new one.
 
-    A server keeps its position in the order of joining, and the clients keep their old settings until the rollout is complete.
+    A server keeps its position in the order of joining. Until the rollout is complete, the clients keep their old settings, and
+    the `allow` comments still accept its change.
     """
     for earlier in state.find(record.address, record.name):
         if earlier.instance == record.instance and "ended" not in earlier.fields:
-            return record.with_service(clients=earlier.service.get("clients"), joined=earlier.service.get("joined"))
+            return record.with_service(**{name: earlier.service.get(name) for name in ("clients", "consents", "joined")})
     return record
 
 
@@ -222,9 +223,9 @@ def mark_joined(state: State, address: str, service: str) -> None:
 
 
 def mark_updated(state: State, cluster: Cluster) -> None:
-    """Records the declared clients after a complete rollout.
+    """Records the declared clients, the `allow` comments and the names of the secrets after a complete rollout.
 
-    Changing a declaration restarts no service, so no step records it.
+    Changing those restarts no service, so no step records them.
     """
     hosts = {address: name for name, address in cluster.plan.nodes.items()}
     for record in state:
@@ -233,4 +234,6 @@ def mark_updated(state: State, cluster: Cluster) -> None:
             continue
         # An unreachable host may still have other passwords and certificates.
         source = planned if hosts[record.address] in cluster.reached else record
-        state.put(record.with_service(clients=planned.service.get("clients"), access=source.service.get("access")))
+        declared = {name: planned.service.get(name) for name in ("clients", "consents")}
+        deployed = {name: source.service.get(name) for name in ("access", "references")}
+        state.put(record.with_service(**declared, **deployed))

@@ -59,7 +59,7 @@ const application: StarterClient = { name: "app", title: "your application", pat
  * If there are no others, the agents share the masters' hosts.
  */
 export function starterFile(options: StarterOptions = {}): Starter {
-  const { nodes = ["10.0.0.[11..16]"], file = defaultFile, os = defaultOs, admitted } = options;
+  const { nodes = ["192.0.2.[11..16]"], file = defaultFile, os = defaultOs, admitted } = options;
   const hosts = hostsOf(nodes, (index, all) => {
     const masters = numberOfMasters(all);
     return index < masters ? `master${index + 1}` : `agent${index - masters + 1}`;
@@ -130,7 +130,7 @@ export function starterEnsemble(
   options: StarterOptions = {},
   isProduction = false,
 ): Starter {
-  const { nodes = ["10.0.0.[11..13]"], file = defaultFile, os = defaultOs, admitted } = options;
+  const { nodes = ["192.0.2.[11..13]"], file = defaultFile, os = defaultOs, admitted } = options;
   const clients = requested.map((each) => (each.name === "plain" ? { ...each, ...application } : each));
   const hosts = hostsOf(nodes, (index) => `zk${index + 1}`);
   const count = hosts.length;

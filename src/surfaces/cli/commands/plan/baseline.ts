@@ -2,7 +2,7 @@
 // from the hosts, or a git revision.
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
-import type { Origin } from "../../../../compiler/checks/history.ts";
+import { type Origin, isExampleCompile, type History } from "../../../../compiler/checks/history.ts";
 import { openOutput, originOf, type OpenedOutput } from "../../../../compiler/output/read-output.ts";
 import { readDeployedCluster } from "../../../../readers/hosts/stores/deployed-state.ts";
 import { readState, requireCluster } from "../../../../compiler/emit/state-file.ts";
@@ -24,6 +24,8 @@ import { hostsIn } from "../../hosts/node-sources.ts";
 import { UsageError, type CliContext } from "../../../../compiler/cli-context.ts";
 import type { Flags } from "../../flags.ts";
 import { defaultOutputDirectory, defaultOutputOf } from "../../../../compiler/workspace/workspace.ts";
+import { pairedSnapshot, undoAdvice, comparing } from "../../history-reader.ts";
+import { agree } from "../../../../operations/plan/baselines.ts";
 
 export interface PlanCall {
   readonly cli: CliContext;
@@ -42,7 +44,9 @@ export interface Baseline {
   readonly state?: { readonly output: OpenedOutput; readonly lines: readonly StateLine[] };
   /** The files outside the repository that a git revision already reads. */
   readonly outside?: readonly string[];
-  /** What a plan from a git revision can't show. */
+  /** How to replace a baseline that was never deployed. */
+  readonly undo?: string | undefined;
+  /** What the plan can't show. */
   readonly notes?: readonly string[];
   /** Set for an output directory and its state file, which a different version of mesosc may have written. */
   readonly isRecorded?: true;
@@ -55,6 +59,7 @@ export async function findBaseline(call: PlanCall): Promise<Baseline | undefined
 
   const directory = from?.replace(stateFileSuffix, "") ?? defaultOutputOf(file);
   const recorded = await readOutputDirectory(directory, call);
+  if (recorded?.origin.kind === "last compile") return withoutDeployment(recorded, recorded.origin.path, call);
   if (recorded !== undefined) return recorded;
   if (from === undefined) {
     throw new UsageError(
@@ -70,6 +75,30 @@ export async function findBaseline(call: PlanCall): Promise<Baseline | undefined
   const analysis = await analyzeFile(cli, file, flags, { acceptsAssumptions: true });
   const cluster = checkedOrReported(cli, analysis);
   return cluster && readHostFiles(cli, from, cluster, analysis.targets);
+}
+
+/** A snapshot outranks the last compile, unless `--from` names that. */
+async function withoutDeployment(compiled: Baseline, path: string, call: PlanCall): Promise<Baseline> {
+  const snapshot = call.from === undefined ? await readSnapshot(call) : undefined;
+  const { record, origin, undo, problem, gaps = [] } = snapshot ?? {};
+  if (
+    record !== undefined &&
+    origin !== undefined &&
+    !agree(record, compiled.record, await loadTargets(call.flags, call.cli))
+  ) {
+    const note = `${path}/ differs from the snapshot, so only settings are compared, and not the generated files`;
+    return { record, origin, undo, notes: [note, ...gaps].map((each) => escapeControls(each)) };
+  }
+  const notes = problem === undefined ? [] : [escapeControls(problem.message)];
+  if (isExampleCompile(compiled))
+    return { record: { cluster: undefined, nodes: [] }, origin: { kind: "example compile", path }, notes };
+  return { ...compiled, undo: undoAdvice(call.file, path, call.flags), notes };
+}
+
+/** Undefined if there is none, or if it doesn't apply. */
+async function readSnapshot({ cli, flags, file }: PlanCall): Promise<History | undefined> {
+  const comparison = await comparing([await pairedSnapshot(cli.folder, file, flags)]);
+  return comparison && (await analyzeFile(cli, file, flags, { comparisonOf: () => comparison })).history;
 }
 
 /** `--from out.deployed` means the same as `--from out`. */

@@ -16,10 +16,9 @@ import {
   saveInstalled,
   withInstalled,
 } from "../../../../operations/output/installed-versions.ts";
-import { prose } from "../../../../support/markdown.ts";
 import { outsideFiles } from "./outside-files.ts";
 import { analyzeFile } from "../../analyze-files.ts";
-import { comparing, undoAdvice } from "../../history-reader.ts";
+import { comparing } from "../../history-reader.ts";
 import { printDiagnostics } from "../../../../compiler/output/print-diagnostics.ts";
 import { clusterFileHelp, onlyClusterFile } from "../../input-files.ts";
 import { withExamples, type CliCommand, type Call } from "../../command.ts";
@@ -65,8 +64,7 @@ async function run(cli: CliContext, given: Call): Promise<ExitCode> {
   const previous = withInstalled(baseline.record, installed);
 
   // 2. Check the cluster file and its change. A blocked change still gets its plan, which shows what would happen.
-  const { origin } = baseline;
-  const undo = origin.kind === "last compile" ? undoAdvice(file, origin.path, flags) : undefined;
+  const { origin, undo } = baseline;
   const comparisonOf = () => comparing([{ record: previous, origin, undo }], true);
   const analysis = await analyzeFile(cli, file, flags, { comparisonOf });
   const { cluster, valid, diagnostics } = analysis;
@@ -74,7 +72,7 @@ async function run(cli: CliContext, given: Call): Promise<ExitCode> {
   if (cluster !== undefined && (valid !== undefined || hasFindings)) rejectOtherCluster(baseline, cluster.name, call);
   printDiagnostics(cli, analysis);
   if (valid === undefined) return 1;
-  const change = planChange(previous, valid, analysis, fileDigestsOf);
+  const change = planChange(previous, valid, analysis, origin.kind === "snapshot" ? undefined : fileDigestsOf);
 
   // 3. Describe the baseline. `--installed` is saved only now that the state file is known to belong to this cluster.
   const { state, notes = [] } = baseline;
@@ -92,9 +90,6 @@ async function run(cli: CliContext, given: Call): Promise<ExitCode> {
 
   // 4. Print the plan.
   cli.stdout.write(formatPlan(change, baseline, analysis, call));
-  // Reviewers read the comment of a pull request, and not the log of its job.
-  if (flags["format"] === "markdown")
-    for (const note of [...notes, ...describeAllowed(analysis)]) cli.stdout.write(`\nNote: ${prose(note)}.\n`);
   if (blockingDecisions(change).length > 0) return 1;
   return flags["check"] === true ? checkForChanges(cli, change, baseline) : 0;
 }
@@ -134,7 +129,9 @@ function formatPlan(change: Plan, baseline: Baseline, analysis: Analysis, call: 
     if (newOutsideFile !== undefined) return printPlanWithoutValues(change, newOutsideFile);
   }
   const isLastCompile = baseline.origin.kind === "last compile";
-  return printPlan(change, format, { isLastCompile, width: terminalWidth(cli.stdout) });
+  // Reviewers read the comment of a pull request, and not the log of its job.
+  const remarks = [...describeAllowed(analysis), ...(baseline.notes ?? [])];
+  return printPlan(change, format, { isLastCompile, width: terminalWidth(cli.stdout), remarks });
 }
 
 /** `--check` fails if anything changes, other than the scripts that an upgrade of mesosc updates. */

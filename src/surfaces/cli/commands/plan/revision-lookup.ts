@@ -15,10 +15,15 @@ export function isRevision(file: string, revision: string): boolean {
   return typeof runGit(dirname(file), [...verify, `${revision}^{tree}`]) === "string";
 }
 
-/** The revision of the repository that contains `file`. */
-export function findRevision(file: string, revision: string): Checkout {
+/**
+ * The revision in the repository of the working directory, as for Git itself: `origin/main` means something else in a submodule.
+ * Only a `file` outside that repository uses its own. Both paths are real paths.
+ */
+export function findRevision(file: string, folder: string, revision: string): Checkout {
   const flag = `--since ${escapeControls(revision)}`;
-  const repository = findRepository(dirname(file));
+  const working = findRepository(folder);
+  const repository =
+    "workTree" in working && isWithin(working.workTree, file) ? working : findRepository(dirname(file));
   if ("reason" in repository) {
     if (repository.isMissing === true) throw new UsageError("--since requires git", repository.reason);
     throw new UsageError(`${flag}: ${escapeControls(repository.reason)}`);

@@ -8,7 +8,7 @@
 // A plan from a partly read cluster would add services that already run, so anything unknown ends the command. The exceptions
 // are the files that aren't meant to be in Git: secrets, keys, certificates, and data outside the repository.
 import { realpathSync } from "node:fs";
-import { basename, relative, resolve } from "node:path";
+import { basename, relative, resolve, dirname } from "node:path";
 import { analyze, type Analysis } from "../../../../compiler/analysis.ts";
 import { hasOnlyOptionErrors } from "../../../../compiler/checks/drop-roles-with-errors.ts";
 import type { Origin } from "../../../../compiler/checks/history.ts";
@@ -62,13 +62,18 @@ interface Context extends RevisionCall {
 export async function readRevision(revision: string, call: RevisionCall): Promise<RevisionState> {
   const named = resolve(call.cli.folder, call.file);
   const current = realpathSync.native(named);
-  const context: Context = { ...call, revision, top: findRevision(current, revision) };
+  const context: Context = {
+    ...call,
+    revision,
+    top: findRevision(current, realDisk.identity(call.cli.folder), revision),
+  };
   const scratch = new Scratch();
   try {
     const tree = new RevisionTree(context.top, scratch);
     // The name comes first, because it may be a link that pointed to a different file.
     const isInRevision = (path: string): boolean => tree.locate(path)?.type === "file";
-    const former = [named, current].find(isInRevision) ?? renamedFrom(context.top, current);
+    const former =
+      [named, current].find(isInRevision) ?? renamedFrom(checkoutOf(current, tree) ?? context.top, current);
     if (former !== undefined) {
       const files = revisionDisk(tree, { former: tree.locate(former)?.path ?? former, current });
       const path = former === named || former === current ? call.file : relative(context.top.root, former);
@@ -83,6 +88,14 @@ export async function readRevision(revision: string, call: RevisionCall): Promis
   } finally {
     scratch.remove();
   }
+}
+
+/** The repository or the submodule that has the nearest directory above `path` in the revision. */
+function checkoutOf(path: string, tree: RevisionTree): Checkout | undefined {
+  const directory = dirname(path);
+  const located = tree.locate(directory);
+  if (located === undefined) return directory === path ? undefined : checkoutOf(directory, tree);
+  return located.type === "outside" ? undefined : (tree.open(located)?.checkout ?? located.checkout);
 }
 
 async function readCluster(

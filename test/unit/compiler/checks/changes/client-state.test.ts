@@ -21,6 +21,7 @@ const found = (before: readonly string[], after: readonly string[]): readonly st
 
 test.each<Edit>([
   ["gets another path", usual, [main, kafka("main/events")]],
+  ["is an application with another path", [main, "client app { zk = main/a }"], [main, "client app { zk = main/b }"]],
   ["leaves the root", [main, kafka("main/")], usual],
   ["gets another ensemble", usual, [main, other, kafka("other/kafka")]],
   ["follows its ensemble's replacement", usual, [other, kafka("other/kafka")]],
@@ -45,7 +46,6 @@ test.each<Edit>([
   ["a second one is added", usual, [...usual, kafka("main/events", "events")]],
   ["another product replaces it", usual, [main, "client solr"]],
   ["it is removed", usual, [main]],
-  ["its product is unknown", [main, "client app { zk = main/a }"], [main, "client app { zk = main/b }"]],
   ["its ensemble is renamed", usual, ["ensemble core on z[1..3]", kafka("core/kafka")]],
   ["the client port changes", usual, [`${main} { clientPort = 2182 }`, kafka("main/kafka")]],
   ["it stops using TLS", [withTls, "client kafka { tls = true }"], usual],

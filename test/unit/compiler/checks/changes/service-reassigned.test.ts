@@ -171,14 +171,14 @@ test.each<Edit>([
   expect(help(code, cluster(...after), { previous: cluster(...before) })).toContain("with a different `dataDir`");
 });
 
-test("a server that moves to an ensemble with more servers is only a notice, and doesn't block a rollout", () => {
+test("a server that moves to an ensemble with more servers is only a warning, and doesn't block a rollout", () => {
   const before = cluster(main, "ensemble b on z[4..6]");
   const severities = (...roles: readonly string[]) =>
     specificAnalysisOf(cluster(...roles), { previous: before }).diagnostics.flatMap((each) =>
       each.code.code === code ? each.code.severity : [],
     );
   const exchanged = ["ensemble main on z1, z2, z6", "ensemble b on z4, z5, z3"];
-  expect(severities(...exchanged)).toEqual(["information", "information"]);
+  expect(severities(...exchanged)).toEqual(["warning", "warning"]);
   expect(blockingDecisions(planBetween(before, cluster(...exchanged)))).toEqual([]);
   expect(severities("ensemble main on z1, z5, z6")).toEqual(["error"]);
 });

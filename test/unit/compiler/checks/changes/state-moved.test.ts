@@ -44,7 +44,7 @@ test("the plan moves only the data whose location changes", () => {
 
 test("a move is a manual action, and blocks the plan only if the rollout can't move the data", () => {
   const moved = planBetween(cluster(), cluster('{ dataDir = "/data" }'));
-  expect(moved.decisions.map((each) => each.code)).toMatchObject([{ code, severity: "information" }]);
+  expect(moved.decisions.map((each) => each.code)).toMatchObject([{ code, severity: "warning" }]);
   expect(executorPlan([], moved).problems).toEqual([]);
   const agent = planBetween(cluster("", "agents on m1"), cluster("", 'agents on m1 { work_dir = "/data" }'));
   expect(executorPlan([], agent).problems).toHaveLength(1);

@@ -2,9 +2,7 @@
 import { mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { chooseEarlierState } from "../../../../../src/compiler/checks/history.ts";
 import { createHistoryReader } from "../../../../../src/surfaces/cli/history-reader.ts";
-import { specificAnalysisOf } from "../../../../helpers/analyze.ts";
 import { mesosc, type Outcome } from "../../../../helpers/cli.ts";
 import { temporaryFolder, writeCluster } from "../../../../helpers/folder.ts";
 
@@ -72,17 +70,6 @@ test("a cluster ignores the output directory of its neighbor or its base, even w
   expect(await codes("prod/other.mesos")).toEqual(["myid-positional"]);
   writeFileSync(path("out.deployed"), "<<<<<<< HEAD\n");
   expect(await codes("prod/other.mesos")).toEqual(["myid-positional"]);
-});
-
-test("an imported state, which names no cluster, belongs to the cluster with its hosts", () => {
-  const nodes = [{ name: "zk2", address: "10.0.0.12", os: undefined, services: [] }];
-  const history = { owner: undefined, record: { cluster: undefined, nodes }, use: "guessed" as const };
-  const chosenFor = (text: string) => {
-    const { cluster, targets } = specificAnalysisOf(text);
-    return cluster && chooseEarlierState([history], cluster, targets, false);
-  };
-  expect(chosenFor(after)).toBe(history);
-  expect(chosenFor(after.replace("10.0.0", "10.1.0"))).toBeUndefined();
 });
 
 type Damage = (path: (name: string) => string) => void;

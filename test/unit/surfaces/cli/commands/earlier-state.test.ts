@@ -33,7 +33,7 @@ test.each(["text", "json", "sarif", "github", "gitlab"])("the format %s names th
 test("explain names the earlier state, and plan names it once", async () => {
   const { run } = await edited(prod, renumbered);
   expect((await run("explain myid-changed c.mesos")).results).toContain(lastCompile);
-  expect((await run("plan")).messages.match(/the last compile/g)).toHaveLength(1);
+  expect((await run("plan")).messages.match(/with the last compile/g)).toHaveLength(1);
 });
 
 test.each(["", "--format snapshot -o c.snap"])("the command to undo `compile %s` works as printed", async (flags) => {
@@ -108,7 +108,7 @@ const marathon = `${mesos.replace("1.1.0", "1.11.0").replace(/framework.*/, "")}
 const agents = `${mesos}node a1 at 10.0.1.1\nagents on a1`;
 
 test.each([
-  ["information[state-moved]", 0, moved, prod],
+  ["warning[state-moved]", 0, moved, prod],
   ["error[state-moved]", 1, agents, `${agents} { work_dir = "/data/mesos" }`],
   ["error[role-changed]", 1, mesos, mesos.replace("jobs", "batch")],
   ["error[state-invalidated]", 1, marathon, marathon.replace("external_volumes", "vips")],

@@ -76,7 +76,7 @@ test("many nodes with individual values share a line", async () => {
 
 test("agents that would refuse to restart are drained and replaced, even if the change is allowed", async () => {
   const resources = (cpus: number): string =>
-    `\n# mesosc: allow identity-changed we drain them\n resources { cpus = ${String(cpus)} }\n`;
+    `\n# mesosc: allow identity-changed we resize them to ${cpus}\n resources { cpus = ${String(cpus)} }\n`;
   const plan = await planned(cluster("m[1..3]", undefined, resources(4)), cluster("m[1..3]", undefined, resources(8)));
   expect(plan).toContain("mesos-slave: drain s[1..9] in batches, then start each as a new agent\n");
   expect(plan).not.toContain("is blocked");
@@ -335,7 +335,7 @@ test("without the key of the last compile, a secret is not compared", async () =
   expect(results).toContain("Not compared, because the digest key is missing or different: cluster of mesos-master.\n");
   expect(exitCode).toBe(1);
   for (const outcome of [await plan("text"), await plan("markdown"), await plan("text", { PW: "" })]) {
-    expect(outcome.results).toMatch(/^possible changes: [^]*cluster of mesos-master[^]*may have changed/);
+    expect(outcome.results).toMatch(/^possible changes: [^]*cluster of mesos-master/);
     expect(outcome.results).not.toContain("no changes");
   }
   expect((JSON.parse((await plan("json")).results) as { notCompared: unknown }).notCompared).toContainEqual({

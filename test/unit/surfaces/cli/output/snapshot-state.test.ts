@@ -138,7 +138,7 @@ test("the nodes outside a partial snapshot aren't new, and keep their IDs", asyn
 test("a snapshot with a merge conflict is reported as not compared", async () => {
   const { run } = await commit(servers("1..3"), (text) => text.replace(/.*tickTime.*\n/, "<<<<<<< HEAD\n$&"));
   const { messages } = await run(servers("2..4", renumbering), "--check");
-  expect(messages).toContain("changes were not checked: c.snap was edited or has a merge conflict");
+  expect(messages).toContain("changes were not checked: c.snap was edited, is cut off or has a merge conflict");
   expect(messages).not.toContain("without --check");
 });
 
