@@ -3,7 +3,7 @@ import * as t from "./tokens.ts";
 
 export type RuleName =
   | "file"
-  | ("declaration" | "amendment")
+  | ("declaration" | "amendment" | "nodeRemoval")
   | ("include" | "let" | "cluster" | "group" | "node" | "ensemble" | "masters" | "agents" | "framework" | "client")
   | ("data" | "addresses" | "address" | "instance" | "placement")
   | ("selector" | "exclusion" | "term" | "equality" | "labelValue")

@@ -4,11 +4,12 @@ import { NAME, STRING, VARIABLE, WORD } from "./notation.ts";
 
 // prettier-ignore
 export const rules = grammar(($) => ({
-  file:        repeat(choice($.declaration, $.amendment)),
+  file:        repeat(choice($.declaration, $.nodeRemoval, $.amendment)),
   declaration: choice($.include, $.let, $.cluster, $.group, $.node,
                       $.ensemble, $.masters, $.agents, $.framework, $.client),
   // After `amend` or `drop`, a role needs no placement. After `drop`, a declaration ends with its name.
   amendment:   seq(choice("amend", "drop"), $.declaration),
+  nodeRemoval: seq("drop", "node", $.selector),
 
   // Declarations
   include:     seq("include", STRING),

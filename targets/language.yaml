@@ -239,8 +239,8 @@ settings:
   - facts:
       name: ids
       type: json
-      summary: Server IDs by node. The default is a node's position in the selector or, if JSON data decides which nodes are servers, the number at the end of its name.
-    takes: "a map of server IDs, normally between 1 and 255, such as { m1: 1, m3: 9 }"
+      summary: Server IDs by node, or from a label. The default is a node's position in the selector or, if JSON data decides which nodes are servers, the number at the end of its name.
+    takes: 'server IDs, normally between 1 and 255, such as { m1: 1, m3: 9 } or "${node.zoo_id}"'
     places: [ensemble]
     narrowing: refused
   - facts:

@@ -29,13 +29,7 @@ export type Datum =
       /** For a node's label in `"${node.tags}"`: the items with commas, for settings that take no list. */
       readonly joined?: string;
     }
-  | {
-      readonly kind: "map";
-      readonly entries: readonly DatumEntry[];
-      readonly span: Span;
-      /** The fields of a JSON object whose value is `null`. They aren't in `entries`. */
-      readonly nulls?: readonly DatumKey[];
-    };
+  | { readonly kind: "map"; readonly entries: readonly DatumEntry[]; readonly span: Span };
 
 export type DatumKey = Pick<DatumEntry, "key" | "keySpan">;
 

@@ -247,6 +247,8 @@ function listObservers(ensemble: Ensemble, observers: readonly Member[]): Step |
 
 /** A new server is numbered by its position or its name, unless that number may be in use, or a gap that a retired server has left. */
 function numberNewServers(ensemble: Ensemble, names: readonly string[]): readonly (Step | undefined)[] {
+  // A new server needs a label that only the user can set.
+  if (hasIdLabels(ensemble)) return [undefined];
   const ids = ensemble.members.map(({ id = 0 }) => id);
   const defaults = names.map((name, index) =>
     ensemble.hasIdsFromNames === true ? numberInName(name) : ids.length + 1 + index,
@@ -260,12 +262,17 @@ function numberNewServers(ensemble: Ensemble, names: readonly string[]): readonl
 
 /** The servers after a removed one would move up, unless their names have their IDs, and `ids` can list only members. */
 function keepOtherIds(ensemble: Ensemble, removed: readonly Member[]): readonly (Step | undefined)[] {
+  if (hasIdLabels(ensemble)) return [];
   const isRemoved = (member: Member | undefined): boolean => member !== undefined && removed.includes(member);
   const areLast = ensemble.members.slice(-removed.length).every(isRemoved);
   const areListed = ensemble.servers.some(({ member, idKey }) => isRemoved(member) && idKey !== undefined);
   if ((areLast || ensemble.hasIdsFromNames === true) && !areListed) return [];
   const servers = ensemble.servers.filter(({ member }) => !isRemoved(member));
   return [setValue(ensemble, "ids", keptIds({ ...ensemble, servers }, new Map()))];
+}
+
+function hasIdLabels({ servers }: Ensemble): boolean {
+  return servers.some(({ idKey }) => idKey === "label");
 }
 
 /** An explicit quorum must remain a majority. */

@@ -21,3 +21,6 @@ export function pluralize(count: number, noun: string, plural = `${noun}s`): str
 export function capitalize(sentence: string): string {
   return /^(?:mesosc|\w+ =|[a-z]+_)/.test(sentence) ? sentence : sentence.charAt(0).toUpperCase() + sentence.slice(1);
 }
+
+/** Starts every help that proposes server IDs. */
+export const useRunningIds = "if the servers are running, use the IDs in their myid files";

@@ -205,12 +205,12 @@ masters on m[1..3] {
 
 export const emptySelector = declareError({
   code: "empty-selector",
-  title: "selector that matches no nodes",
-  why: `A role without nodes does not run, and settings without nodes have no effect. The cluster would be missing a service or setting that the cluster file declares. Usually, a pattern is misspelled, or the nodes were renamed or relabeled and the selector was not updated.`,
+  title: "role without nodes",
+  why: `A role without nodes does not run, so the cluster would lack a service that the cluster file declares. Usually, a pattern is misspelled, or the nodes were renamed or relabeled and the selector was not updated. A \`node\` declaration must match an entry of its data too, and an \`on\` block can name only nodes of its role.`,
   bad: `
-agents on a[1..2], agent*
-                   ^^^^^^ no matching node`,
-  good: [", agent*", ""],
+agents on agent*
+          ^^^^^^ no matching node`,
+  good: ["agent*", "a*"],
   ...fromWords,
 });
 
@@ -486,7 +486,7 @@ export const myidMissing = declareError({
   title: "server from data without an ID",
   why: `A ZooKeeper server must keep its ID. If a JSON file decides which nodes are servers, a position would change whenever a host appears or disappears, and servers that disagree about IDs can lose their quorum or elect two leaders.
 
-In such an ensemble, a server's ID is therefore the number at the end of its name, from 1 to 255. List the other servers in \`ids\`.`,
+In such an ensemble, a server's ID is therefore the number at the end of its name, from 1 to 255. A number that is part of an address, as in \`ip-10-0-0-3\`, doesn't count. Take the IDs from a label with \`ids = "\${node.zoo_id}"\`, or list them in \`ids\`. If the servers are running, use the IDs in their \`myid\` files.`,
   complete: true,
   bad: `
 cluster prod
@@ -874,6 +874,20 @@ node m[1..3] at 10.0.0.[1..3] {
   message: () => 'the whitespace after `"""` adds a blank line at the start of the string',
   label: () => "followed by whitespace",
   help: () => "remove the whitespace; to start with an empty line, add one below",
+});
+
+export const selectorUnmatched = declare<Words>({
+  code: "selector-unmatched",
+  severity: "warning",
+  title: "part of a selector that matches no nodes",
+  why: `A term that matches no node has no effect. It may be misspelled, or its hosts may have left. Allow the warning if they can return. The settings of an \`on\` block are checked only while it has nodes.
+
+After \`except\` and \`drop node\`, a term is reported only if a similar name or value exists.`,
+  bad: `
+agents on a[1..2], agent*
+                   ^^^^^^ no matching node`,
+  good: [", agent*", ""],
+  ...fromWords,
 });
 
 export const selectorAmbiguous = declare<Words>({

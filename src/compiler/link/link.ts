@@ -49,6 +49,9 @@ import { checkStrings } from "./values/pasted-text.ts";
 import { applyAmendments, findAmendments, suggestAmend, type Amendments } from "./amend/amendments.ts";
 import { inheritanceOf, type Inheritance } from "./amend/inheritance.ts";
 import type { Includes } from "./includes.ts";
+import { hasData } from "./amend/node-changes.ts";
+import { findDroppedNodes, findDropSelectors, type DroppedNodes } from "./nodes/dropped-nodes.ts";
+import type { NodeContext } from "./nodes/node-blocks.ts";
 
 /** The main file and its included files, in include order. */
 export interface ClusterFileSyntax {
@@ -190,24 +193,38 @@ function collectNames({ files, mainSource, includes, targets, findings }: LinkIn
 }
 
 function linkInfrastructure(
-  { mainSource, targets, host, findings }: LinkInput,
+  { files, mainSource, includes, targets, host, findings }: LinkInput,
   { amendments, inheritance, amendedFiles, declarations, clusterName, clusterSpan, uses }: Names,
 ): Infrastructure {
   const { report, note } = findings;
-  const resolver = createResolver(clusterName, declarations, host, findings);
+  // The fields of data are added once they are known.
+  const nodeKeys = new Set(declarations.nodeKeys);
+  const resolver = createResolver(clusterName, { ...declarations, nodeKeys }, host, findings);
 
   // The cluster block precedes the nodes, because it has the defaults for their platform and their firewall.
   const clusterBlock = readClusterBlock(declarations.cluster?.block, resolver, report);
   const hasClients = declarations.clients.length > 0;
-  const nodes = makeNodes(amendedFiles, {
-    resolver,
-    report,
-    uses,
-    amendments,
-    platformOf: (block, view) => platformOf(block, clusterBlock, view, targets, resolver, report),
-    firewallOf: createFirewallReader(clusterBlock, { resolver, report, hasClients, uses }),
-  });
-  const selectors = createSelectors(nodes, declarations.groups, resolver, findings);
+  const create = (own: NodeContext, dropped: DroppedNodes | undefined): Nodes =>
+    makeNodes(amendedFiles, {
+      ...own,
+      uses,
+      amendments,
+      dropped,
+      platformOf: (block, view) => platformOf(block, clusterBlock, view, targets, own.resolver, own.report),
+      firewallOf: createFirewallReader(clusterBlock, { ...own, hasClients, uses }),
+    });
+  const drops = findDropSelectors(files, declarations.groups);
+  const discarded = collectFindings();
+  const inTrial = { resolver: createResolver(clusterName, declarations, host, discarded), report: discarded.report };
+  const trial =
+    drops.length === 0
+      ? undefined
+      : createSelectors(create(inTrial, undefined), declarations.groups, resolver, findings);
+  const dropped = trial === undefined ? new Map() : findDroppedNodes(drops, trial, includes, amendments);
+  const nodes = create({ resolver, report }, dropped);
+  for (const fields of new Set(nodes.drafts.values().map(({ entry }) => entry?.allFields)))
+    for (const key of fields ?? []) nodeKeys.add(key);
+  const selectors = createSelectors(nodes, declarations.groups, resolver, findings, trial);
 
   const cluster: LinkContext["cluster"] = { name: clusterName, span: clusterSpan, block: clusterBlock };
   const certificateSettings = readCertificateSettings(mainSource, host, { cluster, resolver, report });
@@ -261,7 +278,7 @@ function validateRemaining(
   checkLabels(nodes, declared, uses, context);
   checkDataLabels(nodes, declared, uses, context);
   checkGroups(declarations, nodes, context);
-  checkLets(declarations, resolver);
+  checkLets(declarations, files, resolver);
   for (const file of files) checkStrings(file, report);
 }
 
@@ -359,9 +376,15 @@ function checkGroups({ groups }: Declarations, { drafts }: Nodes, { selectors, r
 }
 
 /** Reports errors in unused variables, by resolving each variable. A value that depends on a node can't be resolved here. */
-function checkLets({ lets }: Declarations, resolver: Resolver): void {
+function checkLets({ lets }: Declarations, files: readonly FileSyntax[], resolver: Resolver): void {
+  // The fields that the nodes don't use can hold anything.
+  const data = new Set(
+    files.flatMap(({ declarations }) => declarations.filter(hasData).map((node) => resolver.definition(node.data))),
+  );
   for (const [name, { name: nameSyntax, value }] of lets) {
     if (nameSyntax === undefined || value === undefined || resolver.dependsOnNode(value)) continue;
-    resolver.datum({ kind: "let-reference", name, span: nameSyntax.span }, undefined);
+    const reference = { kind: "let-reference", name, span: nameSyntax.span } as const;
+    if (data.has(resolver.definition(reference))) resolver.data(reference);
+    else resolver.datum(reference, undefined);
   }
 }

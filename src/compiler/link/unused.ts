@@ -34,9 +34,9 @@ const usesInFile = memoize(({ declarations }: FileSyntax): ReadonlyMap<string, r
 });
 
 /** Much faster than visiting the syntax, for files with thousands of plain declarations. */
-function mayHaveUses({ kind, span }: DeclarationSyntax): boolean {
+function mayHaveUses({ kind, modifier, span }: DeclarationSyntax): boolean {
   const text = spanText(span);
-  return text.includes("$") || (kind !== "node" && kind !== "let" && text.includes("="));
+  return text.includes("$") || ((kind !== "node" || modifier !== undefined) && kind !== "let" && text.includes("="));
 }
 
 function merge(all: readonly ReadonlyMap<string, readonly Span[]>[]): ReadonlyMap<string, readonly Span[]> {
@@ -128,7 +128,9 @@ function diagnoseIdleEntries(first: Node, entry: Span, names: readonly string[],
     roles.flatMap(({ syntax }) => syntax.selector?.terms.flatMap(({ label }) => label?.key.text ?? []) ?? []),
   );
   const labels = [...keys].flatMap((key) => first.settings.get(key) ?? []);
-  const [verb, them, pattern] = names.length === 1 ? ["has", "it", first.name] : ["have", "them", "PATTERN"];
+  const terms = new Set(roles.flatMap(({ syntax }) => syntax.selector?.terms.map(({ span }) => spanText(span)) ?? []));
+  const others = `* except ${terms.size === 0 || terms.size > maxNamedRoles ? "NODES" : [...terms].join(", ")}`;
+  const [verb, them, pattern] = names.length === 1 ? ["has", "it", first.name] : ["have", "them", others];
   const words = {
     what: "node",
     message: `${formatList(names)} ${verb} no role, so mesosc generates no files for ${them}`,

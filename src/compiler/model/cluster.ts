@@ -164,8 +164,8 @@ export interface EnsembleServer {
   /** Undefined for an external ensemble. */
   readonly id: number | undefined;
   readonly idOrigin: Origin;
-  /** Whether `ids` lists the server by its node's name or by its address; undefined if it has the default ID. */
-  readonly idKey?: "name" | "address" | undefined;
+  /** Whether `ids` lists the server by its node's name or by its address, or refers to a label; undefined for the default ID. */
+  readonly idKey?: "name" | "address" | "label" | undefined;
   readonly host: string;
   /** The address for clients: `clientPortAddress`, if that is on a different network. */
   readonly clientHost: string;

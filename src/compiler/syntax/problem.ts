@@ -410,6 +410,14 @@ export function labelOperator(text: string, selector: string): Problem {
   return { message: `a selector compares a label only with \`=\`, found ${quote(text)}`, label: "expected `=`", help };
 }
 
+/** `on cpus > 8`. */
+export function labelComparison(text: string, key: string): Problem {
+  const help = `list the values, as in \`${excerpt(key)} = A, ${excerpt(key)} = B\`, or give those nodes a label of their own`;
+  return { message: `a selector compares a label only with \`=\`, found ${quote(text)}`, label: "expected `=`", help };
+}
+
+export const whereForOn: Problem = { message: "expected `on`, found `where`", label: "write `on`" };
+
 /** `on a* where rack = r1`, or `on role = agent and rack = r1`. */
 export function labelFilter(text: string, term: string): Problem {
   const help = `to configure those nodes, put \`on ${excerpt(term)} { … }\` inside the block of the first condition; to leave out the others, use \`except\``;

@@ -66,6 +66,8 @@ export interface GroupSyntax extends Declaration<"group"> {
 
 export interface NodeSyntax extends Declaration<"node"> {
   readonly pattern: WordSyntax | undefined;
+  /** Replaces the pattern in a `drop node` that has a label, several terms or `except`. */
+  readonly selector?: SelectorSyntax | undefined;
   /** After `from`: a map with an entry for each node. */
   readonly data?: AddressSyntax;
   /** Empty without `at`. */

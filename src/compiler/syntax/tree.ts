@@ -70,6 +70,20 @@ export const builders: Readonly<Record<RuleName, Builder>> = {
     const modifier = { kind: "word", text: first.image, span: partOf(span, 0, first.image.length) } as const;
     return { modifier, ...declaration, keywordStart: declaration.span.start, span };
   },
+  nodeRemoval: ({ first, node, selector }, span) => {
+    const modifier = { kind: "word", text: first.image, span: partOf(span, 0, first.image.length) } as const;
+    const keywordStart = node?.startOffset ?? span.start;
+    return {
+      modifier,
+      kind: "node",
+      pattern: undefined,
+      selector,
+      addresses: [],
+      block: undefined,
+      keywordStart,
+      span,
+    };
+  },
 
   include: ({ STRING }, span) => ({ kind: "include", path: STRING, span }),
   let: ({ NAME, value }, span) => ({ kind: "let", name: NAME, value, span }),

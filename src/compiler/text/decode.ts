@@ -61,3 +61,10 @@ export function isUnmarkedUtf16(text: string): boolean {
 export function isText(text: string): boolean {
   return !text.includes("\uFFFD");
 }
+
+const outerBlanks = /^[\s\p{Cc}\p{Cf}]+|(?<![\s\p{Cc}\p{Cf}])[\s\p{Cc}\p{Cf}]+$/gu;
+
+/** The value that a reader sees: without invisible characters and outer blanks, and with one spelling of each letter (NFC). */
+export function asSeen(text: string): string {
+  return /^[!-~]*$/.test(text) ? text : stripInvisible(text).replaceAll(outerBlanks, "").normalize();
+}

@@ -153,7 +153,7 @@ function createHost(request: AnalysisRequest, main: FoundFile): CompilerHost {
     mainPath: main.identity,
     filesRead,
     resolvePath: (path, from) => resolveReference(path, from.name, main),
-    filesBelow: (directory, from) => filesBelow(disk, resolveReference(directory, from.name, main)),
+    filesBelow: (directory, from, depth) => filesBelow(disk, resolveReference(directory, from.name, main), depth),
     whyUnreadable: (path, from) => whyUnreadable(disk, resolveReference(path, from.name, main)),
     isOversized: (path, from) => isOversized(disk, resolveReference(path, from.name, main)),
     definitions: definitionValues(request.definitions),

@@ -69,7 +69,10 @@ export function findExpected(
 
 /** Lists the keywords that can continue a declaration or an `on` block at the offset, such as `at` after `node m1`. */
 export function listNextClauses(owner: Syntax, offset: number): readonly string[] {
-  if ("modifier" in owner && owner.modifier.text === "drop") return [];
+  if ("modifier" in owner && owner.modifier.text === "drop") {
+    const hasTerms = owner.kind === "node" && (owner.pattern !== undefined || owner.selector?.except.length === 0);
+    return hasTerms ? ["except"] : [];
+  }
   const writtenParts = childrenOf(owner).filter(({ span }) => owner.span.start < span.start && span.start < offset);
   const last = writtenParts.at(-1);
   if (last?.kind === "block") return [];

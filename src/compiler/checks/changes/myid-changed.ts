@@ -32,6 +32,7 @@ ensemble main on m1, m3, m2
       const map = keptIds(ensemble, previous);
       const written = blockSetting(ensemble, "ids")?.value?.span;
       const each = changes.map(({ node, from, to }) => `${node} from ${from} to ${to}`);
+      const hasLabels = ensemble.servers.some(({ idKey }) => idKey === "label");
       yield {
         span: written ?? selectorSpan(ensemble),
         ordered: ensemble,
@@ -40,7 +41,7 @@ ensemble main on m1, m3, m2
           .slice(0, 3)
           .map(({ node, from }) => `${node} had ID ${from}`)
           .join(", "),
-        help: advise`to keep the IDs, set ${assignment(ensemble, "ids", map)}`,
+        help: advise`to keep the IDs, ${hasLabels ? "correct the labels, or " : ""}set ${assignment(ensemble, "ids", map)}`,
         fix: written === undefined ? addSetting(ensemble, `ids = ${map}`) : replaceText(written, map),
       };
     }

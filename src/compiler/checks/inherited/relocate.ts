@@ -132,7 +132,13 @@ function partFor(declaration: DeclarationSyntax, diagnostic: Diagnostic): string
 }
 
 /** The codes for a setting whose nodes or option the derived cluster no longer has. */
-const obsoleteCodes = new Set(["unknown-name", "empty-selector", "option-too-new", "option-removed"]);
+const obsoleteCodes = new Set([
+  "unknown-name",
+  "empty-selector",
+  "selector-unmatched",
+  "option-too-new",
+  "option-removed",
+]);
 
 /** Whether the inherited setting may have no valid value in this cluster, so that the help also suggests dropping it. */
 function isObsolete(diagnostic: Diagnostic, part: string): boolean {

@@ -6,6 +6,7 @@ import type { EnsembleServer } from "../../model/cluster.ts";
 import { declareEnsembleCheck } from "../check.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { idSpan, nameOf } from "../../model/voters.ts";
+import { useRunningIds } from "../../diagnostics/wording.ts";
 
 export default declareEnsembleCheck({
   code: "myid-duplicate",
@@ -28,7 +29,8 @@ ensemble main on m[1..3] { ids = { m3: 2 } }
     for (const [holder, ...others] of groupBy(servers, lowByte).values()) {
       for (const other of others) {
         // Point to the ID that was written, since an ID that follows from the position cannot be edited.
-        const [first, second] = other.idOrigin.kind === "written" ? [holder, other] : [other, holder];
+        const isHolderWritten = holder.idOrigin.kind === "written" && other.idOrigin.kind !== "written";
+        const [first, second] = isHolderWritten ? [other, holder] : [holder, other];
         while (ids.has(free)) free++;
         ids.add(free);
         const span = idSpan(second);
@@ -43,7 +45,7 @@ ensemble main on m[1..3] { ids = { m3: 2 } }
               ? `${both} have the same ZooKeeper server ID, ${id}, so only one of them can join the ensemble`
               : `${both} can issue the same session IDs, because their server IDs, ${first.id} and ${id}, have the same low byte`,
           label: `${first.id === id ? "already used by" : "same low byte as"} ${nameOf(first)}`,
-          help: `give one of them an unused ID in \`ids\`, such as ${free}`,
+          help: `${useRunningIds}; otherwise, give one of them an unused ID${second.idKey === "label" ? "" : " in `ids`"}, such as ${free}`,
           related: [{ span: idSpan(first), message: `${nameOf(first)} gets ID ${first.id} ${origin}` }],
           fix: spanText(span) === String(id) ? replaceText(span, String(free)) : undefined,
         };

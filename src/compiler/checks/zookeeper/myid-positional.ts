@@ -10,6 +10,7 @@ import { declareCheck } from "../check.ts";
 import { addSetting } from "../fixes.ts";
 import { numbersInNames } from "./myid-unstable.ts";
 import { findGaps, type Gap } from "./name-gaps.ts";
+import { useRunningIds } from "../../diagnostics/wording.ts";
 
 export default declareCheck({
   code: "myid-positional",
@@ -43,7 +44,7 @@ masters on m*`,
         label: "IDs follow the order of the selector",
         help: either(
           [
-            advise`set the IDs; if the servers are running, use the IDs in their myid files\nby position: ${assignment(ensemble, "ids", positions)}`,
+            advise`${useRunningIds}\nby position: ${assignment(ensemble, "ids", positions)}`,
             byName !== positions && advise`by name: ${assignment(ensemble, "ids", byName)}`,
           ],
           "\n",

@@ -1,7 +1,7 @@
 // myid-unstable: a ZooKeeper server ID that a change to generated data could move to a different host.
 import { advise, assignment } from "../../diagnostics/advice.ts";
 import { replaceText } from "../../diagnostics/code.ts";
-import { formatList } from "../../diagnostics/wording.ts";
+import { formatList, useRunningIds } from "../../diagnostics/wording.ts";
 import { numberInName } from "../../link/roles/ids.ts";
 import type { EnsembleServer } from "../../model/cluster.ts";
 import { blockSetting } from "../../model/member-settings.ts";
@@ -33,14 +33,14 @@ ensemble main on m[1..3]
     const isList = unstable.some(({ address }) => address?.matchedBy === "position");
     const map = keptIds(ensemble, isList ? new Map() : numbersInNames(ensemble.servers));
     const [subject, verb] = unstable.length === 1 ? ["ID", "depends"] : ["IDs", "depend"];
-    const advice = advise`set ${assignment(ensemble, "ids", map)}; if the servers are running, compare the IDs with their myid files`;
+    const advice = advise`set ${assignment(ensemble, "ids", map)}`;
     yield {
       span: written ?? selectorSpan(ensemble),
       message: isList
         ? `the server ${subject} of ${names} would move to a different host if the list of addresses is reordered`
         : `the server ${subject} of ${names} ${verb} on which other hosts exist`,
       label: isList ? "IDs follow the order of the list" : "IDs differ from the numbers in the names",
-      help: isList ? advise`use a map from node names to addresses, or ${advice}` : advice,
+      help: advise`${useRunningIds}; ${isList ? "use a map from node names to addresses, or " : ""}${advice}`,
       fix: written === undefined ? addSetting(ensemble, `ids = ${map}`) : replaceText(written, map),
     };
   },

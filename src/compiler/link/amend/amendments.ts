@@ -21,6 +21,7 @@ import {
   hasData,
   type DeclarationChanges,
   type NodeChange,
+  dropSelectorOf,
 } from "./node-changes.ts";
 import { messageOf } from "../../diagnostics/describe.ts";
 
@@ -47,6 +48,7 @@ export function findAmendments(files: readonly FileSyntax[], includes: Includes,
   const declarationsIn = new Map(files.map(({ span, declarations }) => [span.source, declarations]));
   const index: Index = new Map();
   const withData = new Set<History>();
+  const groups = groupNamesIn(files);
   for (const source of includes.keys()) {
     const declarations = declarationsIn.get(source) ?? [];
     for (const declaration of declarations) {
@@ -56,6 +58,7 @@ export function findAmendments(files: readonly FileSyntax[], includes: Includes,
       if (hasData(declaration)) withData.add(history);
     }
     for (const change of declarations.filter(({ modifier }) => modifier !== undefined)) {
+      if (dropSelectorOf(change, groups) !== undefined) continue;
       const included = includedBy(includes)(source);
       const fromData = change.kind === "node" ? findDataDeclarations(change, withData, included) : [];
       const targets = findTargets(change, index, included, fromData, report);
@@ -149,6 +152,14 @@ export function nodeChangesOf(declaration: NodeSyntax, amendments: Amendments): 
 const historiesByResult = memoize(
   (amendments: Amendments) => new Map(Array.from(amendments.values(), (each) => [each.result, each])),
 );
+
+function groupNamesIn(files: readonly FileSyntax[]): ReadonlySet<string> {
+  return new Set(
+    files.flatMap(({ declarations }) =>
+      declarations.flatMap((each) => (each.kind === "group" ? (each.name?.text ?? []) : [])),
+    ),
+  );
+}
 
 function hasChanges({ declarations }: FileSyntax): boolean {
   return declarations.some(({ modifier }) => modifier !== undefined);

@@ -10,17 +10,17 @@ import { groupBy } from "../../../support/group-by.ts";
 import type { Report } from "../../catalog/value-type.ts";
 import { diagnose } from "../../diagnostics/code.ts";
 import { didYouMean, formatList } from "../../diagnostics/wording.ts";
-import type { DeclarationSyntax, NodeSyntax } from "../../syntax/syntax.ts";
+import type { DeclarationSyntax, NodeSyntax, SelectorSyntax } from "../../syntax/syntax.ts";
 import type { Source } from "../../text/source.ts";
-import { amendInvalid } from "../codes.ts";
+import { selectorUnmatched } from "../codes.ts";
 import { compileGlob, isGlob } from "../names/glob.ts";
-import { nearestPattern } from "../names/nearest-pattern.ts";
+import { nearestPattern, isMisspelling } from "../names/nearest-pattern.ts";
 import { expandPattern } from "../names/patterns.ts";
 import { isDrop } from "./heads.ts";
 
 export interface NodeChange {
   readonly syntax: NodeSyntax;
-  /** Whether it is an error if the data lacks one of its nodes. */
+  /** Whether it is reported if the data lacks one of its nodes. */
   readonly mustMatch: boolean;
   /** Set once a `drop` has removed an inherited node. The nodes that its own file declares are then the replacements, and stay. */
   dropsInherited?: boolean;
@@ -45,6 +45,17 @@ export function hasData(
   declaration: DeclarationSyntax | undefined,
 ): declaration is NodeSyntax & Required<Pick<NodeSyntax, "data">> {
   return declaration?.kind === "node" && declaration.data !== undefined;
+}
+
+/** The selector of a `drop node` that can be resolved only once the nodes exist: any but a single pattern. */
+export function dropSelectorOf(
+  change: DeclarationSyntax,
+  groups: { has(name: string): boolean },
+): SelectorSyntax | undefined {
+  if (change.kind !== "node" || !isDrop(change)) return undefined;
+  const { pattern, selector } = change;
+  const isGroup = pattern !== undefined && groups.has(pattern.text);
+  return isGroup ? { kind: "selector", terms: [pattern], except: [], span: pattern.span } : selector;
 }
 
 /** The names or globs of a declaration's pattern. Empty if it is invalid. */
@@ -139,12 +150,13 @@ export function reportUnmatchedChanges(
     const missing = expandNodePattern(syntax).filter((name) => (isGlob(name) ? found.size === 0 : !found.has(name)));
     if (!mustMatch || missing.length === 0 || syntax.pattern === undefined) continue;
     const near = ++count > maxSuggestions ? undefined : nearestPattern(syntax.pattern.text, nodes.keys());
+    if (isDrop(syntax) && !isMisspelling(syntax.pattern.text, near)) continue;
     const words = {
       message: `neither an included file nor the data of a \`node\` declaration has ${formatList(missing.map((name) => `\`${name}\``))}`,
       label: didYouMean(near, "no such node"),
       help: `if the host is gone or already dropped, remove it from this \`${syntax.modifier?.text}\``,
       nearest: near,
     };
-    report(diagnose(amendInvalid, syntax.pattern.span, words));
+    report(diagnose(selectorUnmatched, syntax.pattern.span, words));
   }
 }

@@ -45,3 +45,11 @@ function matchesOnly(term: string, names: ReadonlySet<string>): boolean {
   if ("problem" in expansion) return false;
   return expansion.names.every((name) => (isGlob(name) ? [...names].some(compileGlob(name)) : names.has(name)));
 }
+
+/** `a4` beside `a3` is more likely a host that has left than a mistake, whereas `a4` beside `a04` is one. */
+export function isMisspelling(written: string, near: string | undefined): boolean {
+  if (near === undefined) return false;
+  const [stem, nearStem] = [written, near].map((text) => text.replaceAll(/\d+/g, "0"));
+  const [value, nearValue] = [written, near].map((text) => text.replaceAll(/(?<!\d)0+(?=\d)/g, ""));
+  return stem !== nearStem || value === nearValue;
+}

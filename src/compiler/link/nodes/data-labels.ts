@@ -8,7 +8,6 @@ import { mistyped, nearest } from "../../diagnostics/nearest.ts";
 import { isPasswordKey } from "../../diagnostics/source-passwords.ts";
 import { didYouMean } from "../../diagnostics/wording.ts";
 import { failureDomainFor, failureDomains } from "../../model/failure-domains.ts";
-import { roleTitle } from "../../model/role-title.ts";
 import { excerpt } from "../../syntax/problem.ts";
 import type { Targets } from "../../targets/target.ts";
 import { spanText, type Span } from "../../text/source.ts";
@@ -17,7 +16,7 @@ import type { LinkContext } from "../context.ts";
 import type { Declared } from "../keys/destinations.ts";
 import { languageNames } from "../values/language-settings.ts";
 import { asValue } from "./label-selectors.ts";
-import { contradictsId, findMistypedSetting, listLabeledIds, possibleServerId } from "./labels.ts";
+import { contradictsId, findMistypedSetting, possibleServerId, adviseOnIdLabel } from "./labels.ts";
 import { describeMembership, readIntent } from "./membership-labels.ts";
 import type { NodeDraft, Nodes } from "./nodes.ts";
 
@@ -129,7 +128,7 @@ function findServerId(key: string, owners: readonly NodeDraft[], { roles }: Decl
       ({ node }) => servers.has(node) && contradictsId(key, { nodes: new Set([node.name]) }, role),
     );
     if (draft === undefined) continue;
-    const help = `write \`ids = { ${listLabeledIds(key, role)} }\` in the block of ${roleTitle(role)}`;
+    const help = adviseOnIdLabel(key, role);
     return {
       draft,
       words: { message: `\`${key}\` doesn't set the server ID of ${draft.node.name}`, label: "only a label", help },

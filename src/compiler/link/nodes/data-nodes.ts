@@ -4,9 +4,9 @@
 // the block, so that thousands of nodes can share it. Only a node with a setting such as `os`, or an amendment, gets its own.
 import { memoize, memoizeText } from "../../../support/memoize.ts";
 import { wrongType } from "../../catalog/codes.ts";
-import { plainText, type Datum, type DatumEntry } from "../../catalog/datum.ts";
-import type { Report } from "../../catalog/value-type.ts";
-import { diagnose, reword } from "../../diagnostics/code.ts";
+import { plainText, type Datum } from "../../catalog/datum.ts";
+import { type Report, allOf } from "../../catalog/value-type.ts";
+import { diagnose, reword, type Words } from "../../diagnostics/code.ts";
 import type { NodeSetting } from "../../model/cluster.ts";
 import { failureDomains } from "../../model/failure-domains.ts";
 import type { NodeSyntax, SettingSyntax, ValueSyntax } from "../../syntax/syntax.ts";
@@ -26,35 +26,42 @@ import { languageSetting } from "../values/language-settings.ts";
 import { invalid, type NodeView } from "../values/node-view.ts";
 import { assignAddresses, type AddressMaps } from "./node-addresses.ts";
 import { noLabels, readLabel, readNodeBlock, type DeclaredNode, type Labels, type NodeContext } from "./node-blocks.ts";
-import { addressOfEntry, diagnoseEntry, fieldsOf, type DataEntry } from "./node-data.ts";
+import { addressOfEntry, diagnoseEntry, type NodeData } from "./node-data.ts";
+import { fieldsOf, type DataEntry, type Field } from "./data-entries.ts";
+import { asTyped } from "../values/json-text.ts";
+import { firewallSettings } from "./firewall.ts";
+import type { DroppedNodes } from "./dropped-nodes.ts";
 
 export interface DataContext extends NodeContext {
   /** The paths of all interpolations, and `node.KEY` for each label in a selector. */
   readonly uses: { has(path: string): boolean };
   readonly addressMaps: AddressMaps;
   readonly matchedChanges: MatchedChanges;
+  /** The nodes that a `drop node` selects. Undefined while they are being determined, which needs every entry as a node. */
+  readonly dropped: DroppedNodes | undefined;
 }
 
 /** `block` is that of the declaration. Omits the nodes that are dropped. Undefined if an entry was reported as no node at all. */
 export function declareDataNodes(
   syntax: NodeSyntax,
   block: Block,
-  entries: readonly DataEntry[],
+  { map, names }: NodeData,
   changes: DeclarationChanges,
   context: DataContext,
 ): readonly DeclaredNode[] | undefined {
-  const { matchedChanges, uses, report } = context;
+  const { matchedChanges, dropped, uses, report } = context;
   const amendmentsOf = createChangeMatcher(changes, matchedChanges);
   const readerOf = memoize((declaration: NodeSyntax) => createAddressReader(declaration, context));
   const isUsed = memoizeText((key) => uses.has(`node.${key}`) || failureDomains.includes(key) || key === "versions");
   const allFields = new Set<string>();
   const nodes: DeclaredNode[] = [];
   let isComplete = true;
-  for (const entry of entries) {
-    const { key: name, keySpan } = entry;
+  for (const name of names) {
     const own = amendmentsOf(name);
-    if (own === "dropped") continue;
-    const malformed = diagnoseEntry(entry);
+    if (own === "dropped" || dropped?.get(syntax)?.has(name) === true) continue;
+    const entry = map.entryOf(name);
+    const { keySpan } = entry;
+    const malformed = dropped && diagnoseEntry(entry);
     if (malformed !== undefined) {
       report(malformed);
       isComplete = false;
@@ -78,7 +85,7 @@ export function declareDataNodes(
   return isComplete ? nodes : undefined;
 }
 
-function isSetting({ key }: DatumEntry): boolean {
+function isSetting({ key }: Field): boolean {
   return languageSetting(key, "node") !== undefined;
 }
 
@@ -89,10 +96,10 @@ function mergeOwnBlock(
   entry: DataEntry,
   changes: readonly NodeSyntax[],
   context: DataContext,
-): { readonly block: Block; readonly labels: readonly DatumEntry[] } {
+): { readonly block: Block; readonly labels: readonly Field[] } {
   const amendments = changes.flatMap((change) => change.block ?? []);
   const amended = new Set(amendments.flatMap(({ items }) => items.map(keyOf)));
-  const isInBlock = (field: DatumEntry): boolean => isSetting(field) || amended.has(field.key);
+  const isInBlock = (field: Field): boolean => isSetting(field) || amended.has(field.key);
   const fields = fieldsOf(entry);
   const items = fields.filter(isInBlock).flatMap((field) => asSetting(field, context.report) ?? []);
   const labels = fields.filter((field) => !isInBlock(field));
@@ -121,13 +128,13 @@ function createAddressReader(syntax: NodeSyntax, context: DataContext): Declared
 }
 
 /** An inventory has many fields that mean nothing to mesosc, such as nested objects. Their values are checked only if they are used. */
-function readLabels(fields: readonly DatumEntry[], isUsed: (key: string) => boolean, report: Report): Labels {
+function readLabels(fields: readonly Field[], isUsed: (key: string) => boolean, report: Report): Labels {
   const settings = new Map<string, NodeSetting>();
   let { invalidKeys } = noLabels;
-  for (const { key, value } of fields) {
+  for (const { key, value, error } of fields) {
     // The editor would show a password among the node's labels.
-    if (key === "address" || (!isUsed(key) && isMasked(value))) continue;
-    const label = readLabel(key, value, isUsed(key) ? report : ignore);
+    if (key === "address" || (!isUsed(key) && (value === undefined || isMasked(value)))) continue;
+    const label = value === undefined ? error && report(error) : readLabel(key, value, isUsed(key) ? report : ignore);
     if (label !== undefined) settings.set(key, isUsed(key) ? label : { isUnusedData: true, ...label });
     else if (isUsed(key)) invalidKeys = new Set([...invalidKeys, key]);
   }
@@ -141,24 +148,42 @@ function isMasked(value: Datum): boolean {
 }
 
 /** The field as it would be written in the node's block. Undefined if an error was reported. */
-function asSetting({ key, keySpan, value }: DatumEntry, report: Report): SettingSyntax | undefined {
-  if (key === "user") {
-    const words = {
-      message:
-        "`user` would set the user that the node's daemons run as, but in an inventory, it often means the user for SSH",
-      label: "ambiguous",
-      help: 'rename or remove the field; to set the daemons\' user from data, write `user = "${node.FIELD}"` in the block of the declaration',
-    };
-    return report(reword(diagnose(unknownSetting, keySpan, { key, place: "data", nearest: undefined }), words));
-  }
-  const span = keySpan.source === value.span.source ? cover(keySpan, value.span) : keySpan;
-  return { kind: "setting", key: { kind: "word", text: key, span: keySpan }, value: asSyntax(value), span };
+function asSetting({ key, keySpan, value, error }: Field, report: Report): SettingSyntax | undefined {
+  const refusal = describeRefusal(key);
+  if (refusal !== undefined)
+    return report(reword(diagnose(unknownSetting, keySpan, { key, place: "data", nearest: undefined }), refusal));
+  const syntax = value === undefined ? error && report(error) : asSyntax(value, report);
+  if (syntax === undefined) return undefined;
+  const span = keySpan.source === syntax.span.source ? cover(keySpan, syntax.span) : keySpan;
+  return { kind: "setting", key: { kind: "word", text: key, span: keySpan }, value: syntax, span };
 }
 
-function asSyntax(datum: Datum): ValueSyntax {
+function describeRefusal(key: string): Words | undefined {
+  if (firewallSettings.includes(key)) {
+    return {
+      message: `data can't set \`${key}\`, because that decides who may connect`,
+      label: "not allowed in data",
+      help: `rename or remove the field; for a single host, write \`amend node NAME { ${key} = … }\` in the cluster file`,
+    };
+  }
+  if (key !== "user") return undefined;
+  return {
+    message:
+      "`user` would set the user that the node's daemons run as, but in an inventory, it often means the user for SSH",
+    label: "ambiguous",
+    help: 'rename or remove the field; to set the daemons\' user from data, write `user = "${node.FIELD}"` in the block of the declaration',
+  };
+}
+
+/** Undefined if an error was reported. */
+function asSyntax(datum: Datum, report: Report): ValueSyntax | undefined {
   const { span } = datum;
-  if (datum.kind === "list") return { kind: "list", items: datum.items.map(asSyntax), span };
-  const text = plainText(datum);
+  if (datum.kind === "list") {
+    const items = allOf(datum.items.map((item) => asSyntax(item, report)));
+    return items && { kind: "list", items, span };
+  }
+  const typed = asTyped(datum, report);
+  const text = typed && plainText(typed);
   // No setting of a node takes a map, so an empty one gets the same error.
-  return text === undefined ? { kind: "map", entries: [], span } : { kind: "word", text, span };
+  return typed && (text === undefined ? { kind: "map", entries: [], span } : { kind: "word", text, span });
 }

@@ -2,18 +2,30 @@
 import { maskPasswords } from "../../../support/plain-passwords.ts";
 import { plainText } from "../../catalog/datum.ts";
 import { rejectValue } from "../../catalog/types/text.ts";
-import { diagnose, replaceText } from "../../diagnostics/code.ts";
+import { diagnose, replaceText, type Diagnostic } from "../../diagnostics/code.ts";
 import { nearest } from "../../diagnostics/nearest.ts";
 import { isPasswordKey } from "../../diagnostics/source-passwords.ts";
 import { didYouMean, formatList } from "../../diagnostics/wording.ts";
 import type { NodeSetting } from "../../model/cluster.ts";
 import { excerpt } from "../../syntax/problem.ts";
-import type { LabelSyntax } from "../../syntax/syntax.ts";
-import { emptySelector } from "../codes.ts";
+import type { LabelSyntax, WordSyntax } from "../../syntax/syntax.ts";
+import type { emptySelector } from "../codes.ts";
 import { compareNames } from "../names/collapse-ranges.ts";
 import { invalid } from "../values/node-view.ts";
 import type { NodeContext } from "./node-blocks.ts";
 import { viewOf, type NodeDraft, type Nodes } from "./nodes.ts";
+import { asSeen } from "../../text/decode.ts";
+import { isMisspelling } from "../names/nearest-pattern.ts";
+
+/** A part of a selector that matches no node. */
+export interface Unmatched {
+  readonly term?: WordSyntax;
+  /** Whether a similar term would match. */
+  readonly isMisspelled: boolean;
+  /** Whether it follows `except`. */
+  readonly isExcluded?: boolean;
+  readonly diagnose: (code: typeof emptySelector) => Diagnostic;
+}
 
 export interface LabelMatch {
   /** In the order of their declarations. */
@@ -22,6 +34,7 @@ export interface LabelMatch {
   readonly isValid: boolean;
   /** Whether a JSON file has the term's value, or the label of some node. */
   readonly dependsOnData: boolean;
+  readonly unmatched?: Unmatched | undefined;
 }
 
 export interface LabelSelectors {
@@ -57,7 +70,7 @@ export function createLabelSelectors(nodes: Nodes, context: NodeContext): LabelS
   };
   let unmatchedCount = 0;
 
-  function reportUnmatched({ key, value: written, span }: LabelSyntax, value: string): void {
+  function describeUnmatched({ key, value: written, span }: LabelSyntax, value: string): Unmatched {
     const { byValue } = indexOf(key.text);
     const isSuggested = ++unmatchedCount <= maxSuggestions && !isPasswordKey(key.text);
     if (byValue.size === 0) {
@@ -68,10 +81,14 @@ export function createLabelSelectors(nodes: Nodes, context: NodeContext): LabelS
         label: didYouMean(near, "unknown label"),
         help,
       };
-      return report(diagnose(emptySelector, key.span, { ...words, nearest: near }));
+      return {
+        isMisspelled: near !== undefined,
+        diagnose: (code) => diagnose(code, key.span, { ...words, nearest: near }),
+      };
     }
     const message = `no node has the label \`${key.text} = ${excerpt(value)}\``;
-    if (!isSuggested) return report(diagnose(emptySelector, span, { message, label: "no matching node" }));
+    if (!isSuggested)
+      return { isMisspelled: false, diagnose: (code) => diagnose(code, span, { message, label: "no matching node" }) };
     const values = [...byValue.keys()].map((each) => maskPasswords(each, key.text));
     const near = nearest(
       value,
@@ -80,7 +97,11 @@ export function createLabelSelectors(nodes: Nodes, context: NodeContext): LabelS
     const term = near === undefined ? termFor(value) : `${key.text} = ${asValue(near)}`;
     const help = `the values of \`${key.text}\` are ${formatList(values.sort(compareNames).map(excerpt))}`;
     const fix = term === undefined || written?.kind === "let-reference" ? undefined : replaceText(span, term);
-    report(diagnose(emptySelector, span, { message, label: didYouMean(term, "no matching node"), help }, { fix }));
+    const words = { message, label: didYouMean(term, "no matching node"), help };
+    return {
+      isMisspelled: near === undefined ? term !== undefined : isMisspelling(value, near),
+      diagnose: (code) => diagnose(code, span, words, { fix }),
+    };
   }
 
   return {
@@ -91,12 +112,12 @@ export function createLabelSelectors(nodes: Nodes, context: NodeContext): LabelS
       const datum = label.value && resolver.datum(label.value, undefined);
       const value =
         datum && (plainText(datum) ?? rejectValue(datum, { name: key.text }, "one value of the label", report));
-      const drafts = value === undefined ? undefined : byValue.get(value);
-      if (value !== undefined && drafts === undefined && isValid) reportUnmatched(label, value);
+      const drafts = value === undefined ? undefined : byValue.get(asSeen(value));
       const isValueFromData = datum?.span.source.readBy !== undefined;
       return {
         drafts: drafts ?? [],
-        isValid: isValid && drafts !== undefined,
+        isValid: isValid && value !== undefined,
+        unmatched: value !== undefined && drafts === undefined && isValid ? describeUnmatched(label, value) : undefined,
         dependsOnData: dependsOnData || isValueFromData,
       };
     },
@@ -113,7 +134,7 @@ function indexLabel(key: string, { drafts, isComplete }: Nodes, { resolver }: No
     dependsOnData ||= label?.span.source.readBy !== undefined;
     if (text === invalid) isValid = false;
     if (typeof text !== "string") continue;
-    for (const value of label?.items === undefined ? [text] : new Set(label.items)) {
+    for (const value of label?.items === undefined ? [asSeen(text)] : new Set(label.items.map(asSeen))) {
       const others = byValue.get(value);
       if (others === undefined) byValue.set(value, [draft]);
       else others.push(draft);

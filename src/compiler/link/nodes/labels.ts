@@ -2,10 +2,10 @@
 import { isIPv4, isIPv6 } from "../../catalog/ip-address.ts";
 import { diagnose, type Fix, type Words } from "../../diagnostics/code.ts";
 import { mistyped, nearest } from "../../diagnostics/nearest.ts";
-import { didYouMean } from "../../diagnostics/wording.ts";
+import { didYouMean, useRunningIds } from "../../diagnostics/wording.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { memoizeByText, memoizeText } from "../../../support/memoize.ts";
-import type { Ensemble } from "../../model/cluster.ts";
+import type { Ensemble, Node, Role } from "../../model/cluster.ts";
 import { failureDomainFor, failureDomains } from "../../model/failure-domains.ts";
 import { roleTitle } from "../../model/role-title.ts";
 import { removeItem } from "../../syntax/edits.ts";
@@ -267,20 +267,20 @@ function describeServerId(key: string, owner: Owner, { roles }: Declared): (Word
       each.kind === "ensemble" && (isCertain ? nodesIn(each, owner).length > 0 : contradictsId(key, owner, each)),
   );
   if (role === undefined) return undefined;
-  const help = `write \`ids = { ${listLabeledIds(key, role)} }\` in the block of ${roleTitle(role)}`;
+  const help = adviseOnIdLabel(key, role);
   return { message: `\`${key}\` has no effect in a node block`, label: "not the server's ID", help, isCertain };
 }
 
-/** `z1: 3, z2: 1`, from the labels of all servers. A placeholder if the labels aren't distinct numbers. */
-export function listLabeledIds(key: string, { members }: Pick<Ensemble, "members">): string {
-  const labeled = members.flatMap(({ node }) => {
-    const id = node.settings.get(key)?.text;
-    return id === undefined ? [] : { name: node.name, id };
+export function adviseOnIdLabel(key: string, role: Role): string {
+  return `${useRunningIds}; to take them from this label, write \`ids = "\${node.${key}}"\` in the block of ${roleTitle(role)}`;
+}
+
+/** The label that looks like a server ID, and is a different number on each of the nodes. */
+export function findIdLabel(nodes: readonly Node[]): string | undefined {
+  return [...(nodes[0]?.settings.keys() ?? [])].find((key) => {
+    const ids = nodes.map(({ settings }) => settings.get(key)?.text ?? "");
+    return possibleServerId.test(key) && ids.every((id) => /^\d{1,3}$/.test(id)) && new Set(ids).size === ids.length;
   });
-  const ids = new Set(labeled.map(({ id }) => id).filter((id) => /^\d+$/.test(id)));
-  return ids.size > 0 && ids.size === labeled.length
-    ? labeled.map(({ name, id }) => `${name}: ${id}`).join(", ")
-    : "NODE: ID";
 }
 
 /** True for `id = 3` on the first server of a selector. False for `id = "i-0abc"`, `id = 4711` and servers in `ids`. */

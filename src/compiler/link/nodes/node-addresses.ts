@@ -22,6 +22,7 @@ import { bracketRange, diagnosePattern, expandPattern, resizeRange } from "../na
 import { invalid, type NodeView } from "../values/node-view.ts";
 import type { Resolver } from "../values/resolve.ts";
 import { isIPv4, isIPv6 } from "../../catalog/ip-address.ts";
+import { asTyped } from "../values/json-text.ts";
 
 /** Returns the address of the node at an index in its declaration; `invalid` if an error was reported. */
 export type AddressOf = (index: number, node: NodeView) => Address | typeof invalid | undefined;
@@ -272,7 +273,9 @@ export function expandAddresses(datum: Datum | undefined, report: Report): reado
   return texts;
 }
 
-function expandAddress(datum: Datum, report: Report): readonly AddressText[] | undefined {
+function expandAddress(written: Datum, report: Report): readonly AddressText[] | undefined {
+  const datum = asTyped(written, report);
+  if (datum === undefined) return undefined;
   const text = plainText(datum);
   if (datum.kind === "file" || datum.kind === "list" || datum.kind === "map") {
     const hint =
@@ -288,9 +291,17 @@ function expandAddress(datum: Datum, report: Report): readonly AddressText[] | u
   return report(diagnosePattern(text, expansion.problem, partSpan(datum, start, end)));
 }
 
+/** What programs and people write for an address that they don't know. Each is a valid host name. */
+const placeholder = /^(?:true|false|yes|no|null|none|nil|nan|undefined|unknown|pending|tbd|todo)$/i;
+
 /** `key` is what messages call the value. */
 export function readAddress(address: AddressText, report: Report, key = "at"): Address | typeof invalid {
   const { text, span } = address;
+  if (isFromJson(address) && placeholder.test(text)) {
+    const hint = "the address may not have been known when the file was written; generate the file again";
+    report(diagnose(wrongType, span, { key, expected: "an IP address or host name", found: `\`${text}\``, hint }));
+    return invalid;
+  }
   const reading = classifyAddress(text);
   if ("kind" in reading) return { kind: reading.kind, ...address };
   // Daemons resolve `zk1.example.com.`, but mesosc couldn't put such a name into a certificate.

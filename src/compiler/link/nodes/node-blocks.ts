@@ -12,6 +12,7 @@ import { readBlock, type Block, type Entry } from "../values/blocks.ts";
 import { languageSetting, sectionsIn } from "../values/language-settings.ts";
 import { invalid, type NodeView } from "../values/node-view.ts";
 import type { Resolver } from "../values/resolve.ts";
+import { asTyped } from "../values/json-text.ts";
 
 export interface NodeContext {
   readonly resolver: Resolver;
@@ -106,7 +107,9 @@ function readLabels(
 /** Undefined if an error was reported. */
 export function readLabel(key: string, datum: Datum, report: Report): NodeSetting | undefined {
   const { span } = datum;
-  const textOf = (item: Datum): string | undefined => {
+  const textOf = (written: Datum): string | undefined => {
+    const item = asTyped(written, report);
+    if (item === undefined) return undefined;
     const text = plainText(item);
     if (text === "") return report(diagnose(emptyValue, item.span, { key }));
     return text ?? rejectValue(item, { name: key }, "a string or a list of strings", report);

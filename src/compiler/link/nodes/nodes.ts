@@ -13,7 +13,7 @@
 // With `from`, node-data.ts and data-nodes.ts take the first two steps. A view supplies the values of `${node.…}`. The head of a
 // declaration is the part before its block: the name and the address.
 import { memoize } from "../../../support/memoize.ts";
-import { plainText, type DatumKey } from "../../catalog/datum.ts";
+import { plainText } from "../../catalog/datum.ts";
 import type { Report } from "../../catalog/value-type.ts";
 import { diagnose, type Diagnostic } from "../../diagnostics/code.ts";
 import type { Node } from "../../model/cluster.ts";
@@ -43,6 +43,7 @@ import {
   type NodeContext,
 } from "./node-blocks.ts";
 import { readNodeData } from "./node-data.ts";
+import type { DataMap } from "./data-entries.ts";
 
 /** A node with the declaration that it comes from. */
 export interface NodeDraft {
@@ -60,13 +61,15 @@ export interface Nodes {
   readonly drafts: ReadonlyMap<string, NodeDraft>;
   /** False if an invalid declaration would have created further nodes. */
   readonly isComplete: boolean;
+  /** Whether nodes can appear and disappear without an edit of the cluster file. */
+  readonly hasData: boolean;
   /** Whether an invalid declaration would have created a node with this name. */
   readonly isRejected: (name: string) => boolean;
   /** Whether an invalid declaration would have created a node that matches this glob. */
   readonly matchesRejected: (glob: string) => boolean;
 }
 
-export interface NodesContext extends NodeContext, Pick<DataContext, "uses"> {
+export interface NodesContext extends NodeContext, Pick<DataContext, "uses" | "dropped"> {
   readonly amendments: Amendments;
   /** The platform that the node's block or the cluster block sets. */
   readonly platformOf: (block: Block, view: NodeView) => NodePlatform;
@@ -75,8 +78,8 @@ export interface NodesContext extends NodeContext, Pick<DataContext, "uses"> {
 
 interface Context extends NodesContext, DataContext {
   readonly labelReaderOf: (block: Block) => ReturnType<typeof createLabelReader>;
-  /** Filled with the entries of the data that a declaration's pattern doesn't select, and the names that it does. */
-  readonly unselected: { readonly entries: readonly DatumKey[]; readonly names: readonly string[] }[];
+  /** Filled with each map of data, by its `names`, and the entries that declarations select from it. */
+  readonly selected: Map<readonly string[], { readonly map: DataMap; readonly names: Set<string> }>;
 }
 
 /** Creates the nodes of all files. Nodes with an invalid or duplicate name are reported and omitted. */
@@ -88,7 +91,7 @@ export function makeNodes(files: readonly FileSyntax[], given: NodesContext): No
     labelReaderOf,
     addressMaps: new Map(),
     matchedChanges: new Map(),
-    unselected: [],
+    selected: new Map(),
   };
   const drafts = new Map<string, NodeDraft>();
   const byLowerCase = new Map<string, NodeDraft>();
@@ -115,7 +118,10 @@ export function makeNodes(files: readonly FileSyntax[], given: NodesContext): No
     }
     for (const each of declared) {
       const { name } = each;
-      if (reportName(each, byLowerCase.get(name.toLowerCase()), report) === "rejected") {
+      if (context.dropped?.get(syntax)?.has(name) === true) continue;
+      // A host outside the cluster can have any name.
+      const mayBeDropped = context.dropped === undefined && !drafts.has(name);
+      if (!mayBeDropped && reportName(each, byLowerCase.get(name.toLowerCase()), report) === "rejected") {
         rejectedNames.add(name);
         continue;
       }
@@ -128,12 +134,17 @@ export function makeNodes(files: readonly FileSyntax[], given: NodesContext): No
   const isComplete = rejectedNames.size + rejectedPrefixes.length === 0;
   if (isComplete) {
     const addressMaps = Array.from(context.addressMaps, ([{ entries }, names]) => ({ entries, names }));
-    reportUnusedEntries([...addressMaps, ...resolver.nodeLookups()], context.unselected, drafts, report);
+    const unselected = Array.from(context.selected.values(), ({ map, names }) => ({
+      entries: map.names.filter((name) => !names.has(name)).map(map.keyOf),
+      names: [...names],
+    }));
+    reportUnusedEntries([...addressMaps, ...resolver.nodeLookups()], unselected, drafts, report);
     reportUnmatchedChanges(context.matchedChanges, drafts, report);
   }
   return {
     drafts,
     isComplete,
+    hasData: context.selected.size > 0,
     isRejected: (name) => rejectedNames.has(name) || rejectedPrefixes.some((prefix) => name.startsWith(prefix)),
     matchesRejected(glob) {
       const [start = ""] = glob.split(/[*?]/);
@@ -163,10 +174,11 @@ function declareNodes(
   if (syntax.data !== undefined) {
     const data = readNodeData(syntax.data, pattern.span, names, context);
     if (data === undefined) return undefined;
-    if (data.entries.length > limit) return "too many";
-    if (data.others.length > 0)
-      context.unselected.push({ entries: data.others, names: data.entries.map(({ key }) => key) });
-    return declareDataNodes(syntax, block, data.entries, nodeChangesOf(syntax, context.amendments), context);
+    if (data.names.length > limit) return "too many";
+    const selected = context.selected.get(data.map.names) ?? { map: data.map, names: new Set<string>() };
+    context.selected.set(data.map.names, selected);
+    for (const name of data.names) selected.names.add(name);
+    return declareDataNodes(syntax, block, data, nodeChangesOf(syntax, context.amendments), context);
   }
   if (isGlob(pattern.text) && syntax.addresses[0]?.kind === "call")
     return report(diagnoseWildcard(pattern, syntax.addresses[0].span));

@@ -6,15 +6,23 @@ import { maxReferences } from "../../../support/limits.ts";
 import { excerpt } from "../../syntax/problem.ts";
 import type { GroupSyntax, SelectorSyntax, WordSyntax } from "../../syntax/syntax.ts";
 import { partOf, spanText, type Span } from "../../text/source.ts";
-import { emptySelector, patternMalformed, referenceCycle, selectorAmbiguous, unknownName } from "../codes.ts";
+import {
+  emptySelector,
+  patternMalformed,
+  referenceCycle,
+  selectorAmbiguous,
+  unknownName,
+  selectorUnmatched,
+} from "../codes.ts";
 import { joinNames } from "../names/collapse-ranges.ts";
 import { type Findings, withoutQuotes } from "../names/findings.ts";
 import { compileGlob, isGlob } from "../names/glob.ts";
-import { nearestPattern } from "../names/nearest-pattern.ts";
+import { nearestPattern, isMisspelling } from "../names/nearest-pattern.ts";
 import { diagnosePattern, expandPattern } from "../names/patterns.ts";
 import type { Resolver } from "../values/resolve.ts";
-import { createLabelSelectors, type LabelSelectors } from "./label-selectors.ts";
+import { createLabelSelectors, type LabelSelectors, type Unmatched } from "./label-selectors.ts";
 import type { NodeDraft, Nodes } from "./nodes.ts";
+import { firstOfEach } from "../../../support/group-by.ts";
 
 export interface SelectedNode {
   readonly draft: NodeDraft;
@@ -31,10 +39,15 @@ export interface Selection {
   readonly isValid: boolean;
   /** Whether a change to a JSON file can change the nodes, or their order. */
   readonly dependsOnData?: boolean;
+  /** The terms without a match. Whether they are errors depends on what the selection is for. */
+  readonly unmatched?: readonly Unmatched[];
 }
 
+/** Only a `role` must have nodes. A `drop` excludes the nodes that it selects. */
+type Purpose = "role" | "part" | "drop";
+
 export interface Selectors {
-  select(selector: SelectorSyntax): Selection;
+  select(selector: SelectorSyntax, purpose?: Purpose): Selection;
   selectTerms(terms: readonly WordSyntax[]): Selection;
   /** The result for every selector and term so far. */
   readonly selections: ReadonlyMap<SelectorSyntax | WordSyntax, Selection>;
@@ -67,11 +80,13 @@ interface Context extends Pick<Findings, "report" | "note"> {
 /** The names of the groups that are being resolved, outermost first. */
 type GroupStack = readonly string[];
 
+/** `earlier` has resolved the selectors that drop nodes. Its results are kept for the editor. */
 export function createSelectors(
   nodes: Nodes,
   groups: ReadonlyMap<string, GroupSyntax>,
   resolver: Resolver,
   { report, note }: Findings,
+  earlier?: Selectors,
 ): Selectors {
   const context: Context = {
     nodes,
@@ -79,13 +94,13 @@ export function createSelectors(
     labels: createLabelSelectors(nodes, { resolver, report }),
     report,
     note,
-    selections: new Map(),
+    selections: new Map(earlier?.selections),
     resolvedGroups: new Map(),
     unmatchedCount: 0,
   };
   return {
-    select: (selector) => select(selector, [], context),
-    selectTerms: (terms) => selectTerms(terms, [], context),
+    select: (selector, purpose = "part") => conclude(select(selector, [], context), purpose, context),
+    selectTerms: (terms) => conclude(selectTerms(terms, [], context), "part", context),
     selections: context.selections,
     namesGroup: (term) => groups.has(term.text),
   };
@@ -96,31 +111,45 @@ export function isOpenEnded({ text, label }: WordSyntax): boolean {
   return label !== undefined || isGlob(text);
 }
 
+/** Reports the terms without a match. */
+function conclude(selection: Selection, purpose: Purpose, { report, selections }: Context): Selection {
+  const { nodes, isValid, unmatched = [] } = selection;
+  const isFatal = purpose === "role" && nodes.length === 0 && isValid;
+  for (const each of unmatched) {
+    const isExclusion = (each.isExcluded === true) !== (purpose === "drop");
+    if (isExclusion ? each.isMisspelled : !isFatal) report(each.diagnose(selectorUnmatched));
+    else if (!isExclusion) {
+      report(each.diagnose(emptySelector));
+      if (each.term !== undefined) selections.set(each.term, invalidSelection);
+    }
+  }
+  return isFatal ? { ...selection, isValid: false } : selection;
+}
+
 function select(selector: SelectorSyntax, stack: GroupStack, context: Context): Selection {
   const included = selectTerms(selector.terms, stack, context);
   const excluded = selectTerms(selector.except, stack, context);
-  const remaining = applyExcept(selector, included, excluded, context);
+  const remaining = applyExcept(selector, included, excluded);
   const selection = { ...remaining, dependsOnData: included.dependsOnData === true || excluded.dependsOnData === true };
   reportSecondCondition(selector.terms, context);
   context.selections.set(selector, selection);
   return selection;
 }
 
-function applyExcept(
-  { terms, span }: SelectorSyntax,
-  included: Selection,
-  excluded: Selection,
-  { report }: Context,
-): Selection {
+function applyExcept({ span }: SelectorSyntax, included: Selection, excluded: Selection): Selection {
   const excludedDrafts = new Set(excluded.nodes.map(({ draft }) => draft));
   const nodes =
     excludedDrafts.size === 0 ? included.nodes : included.nodes.filter(({ draft }) => !excludedDrafts.has(draft));
   const isValid = included.isValid && excluded.isValid;
-  // If a term is invalid or missing, `except` isn't the cause of an empty result.
-  const removesAll = nodes.length === 0 && isValid && terms.length > 0;
-  if (!removesAll) return { nodes, isValid };
-  report(diagnose(emptySelector, span, { message: "`except` removes every selected node", label: "selects no nodes" }));
-  return { nodes, isValid: false };
+  const unmatched = [
+    ...(included.unmatched ?? []),
+    ...(excluded.unmatched ?? []).map((each) => ({ ...each, isExcluded: each.isExcluded !== true })),
+  ];
+  if (nodes.length === 0 && included.nodes.length > 0 && isValid) {
+    const words = { message: "`except` removes every selected node", label: "selects no nodes" };
+    unmatched.push({ isMisspelled: false, diagnose: (code) => diagnose(code, span, words) });
+  }
+  return { nodes, isValid, unmatched };
 }
 
 /** `role = agent, rack = a` is a union. If some node matches both terms, the user may have meant only such nodes. */
@@ -142,25 +171,35 @@ function reportSecondCondition(terms: readonly WordSyntax[], { selections, repor
 /** The union of the terms. Continues after an invalid term, so that all errors are reported. */
 function selectTerms(terms: readonly WordSyntax[], stack: GroupStack, context: Context): Selection {
   const selected = new Map<NodeDraft, SelectedNode>();
+  const unmatched = new Set<Unmatched>();
   let [isValid, dependsOnData] = [true, false];
   for (const term of terms) {
     const selection = selectTerm(term, stack, context);
     context.selections.set(term, selection);
     isValid &&= selection.isValid;
+    for (const each of selection.unmatched ?? []) unmatched.add(each);
+    // A host that matches the term can return.
+    dependsOnData ||= selection.nodes.length === 0 && context.nodes.hasData;
     dependsOnData ||=
       selection.dependsOnData === true || selection.nodes.some(({ draft }) => draft.entry !== undefined);
     for (const node of selection.nodes) if (!selected.has(node.draft)) selected.set(node.draft, node);
   }
-  return { nodes: [...selected.values()], isValid, dependsOnData };
+  // Groups can refer to each other many times. A term counts as excluded only if it is so everywhere.
+  const sorted = [...unmatched].sort(
+    (left, right) => Number(left.isExcluded === true) - Number(right.isExcluded === true),
+  );
+  const distinct = firstOfEach(sorted, (each) => each.diagnose);
+  return { nodes: [...selected.values()], isValid, dependsOnData, unmatched: distinct };
 }
 
 function selectTerm(term: WordSyntax, stack: GroupStack, context: Context): Selection {
   // A syntax error was reported.
   if (term.hasError === true) return invalidSelection;
   if (term.label !== undefined) {
-    const { drafts, isValid, dependsOnData } = context.labels.match(term.label);
+    const { drafts, isValid, dependsOnData, unmatched } = context.labels.match(term.label);
     recordReferences(term, drafts, context);
-    return { nodes: drafts.map((draft) => ({ draft, span: term.span })), isValid, dependsOnData };
+    const nodes = drafts.map((draft) => ({ draft, span: term.span }));
+    return { nodes, isValid, dependsOnData, unmatched: unmatched === undefined ? [] : [{ term, ...unmatched }] };
   }
   // Brackets are expanded first, because a glob can have them too.
   const expansion = expandPattern(term.text);
@@ -188,9 +227,9 @@ function selectGlobs(term: WordSyntax, patterns: readonly string[], context: Con
   recordReferences(term, drafts, context);
   // A node whose declaration was rejected is absent from the result, and already has an error.
   const isComplete = !patterns.some(nodes.matchesRejected);
-  if (drafts.length === 0 && isComplete) reportUnmatchedGlob(term, context);
+  const unmatched = drafts.length === 0 && isComplete ? [describeUnmatched(term, [term.text], context)] : [];
   const selected = drafts.map((draft) => ({ draft, span: term.span, wildcard: term.span }));
-  return { nodes: selected, isValid: isComplete && drafts.length > 0 };
+  return { nodes: selected, isValid: isComplete, unmatched };
 }
 
 /** Each name is a node or, failing that, a group. */
@@ -199,6 +238,7 @@ function selectNames(term: WordSyntax, names: readonly string[], stack: GroupSta
   const selected: SelectedNode[] = [];
   const namedDirectly: NodeDraft[] = [];
   const unknownNames: string[] = [];
+  const unmatched: Unmatched[] = [];
   let [isValid, dependsOnData] = [true, false];
   for (const name of names) {
     const draft = nodes.drafts.get(name);
@@ -209,16 +249,21 @@ function selectNames(term: WordSyntax, names: readonly string[], stack: GroupSta
       const group = selectGroup(name, term, stack, context);
       isValid &&= group.isValid;
       dependsOnData ||= group.dependsOnData === true;
+      for (const each of group.unmatched ?? []) unmatched.push(each);
       for (const node of group.nodes) selected.push({ ...node, span: term.span });
-    } else {
+    } else if (nodes.isRejected(name)) {
+      // Its declaration already has an error.
       isValid = false;
-      // A node whose declaration was rejected already has an error.
-      if (!nodes.isRejected(name)) unknownNames.push(name);
-    }
+    } else unknownNames.push(name);
   }
   recordReferences(term, namedDirectly, context);
-  if (unknownNames.length > 0) reportUnknownNames(term, unknownNames, context);
-  return { nodes: selected, isValid, dependsOnData };
+  // Without data, a name can't come and go.
+  if (unknownNames.length > 0 && nodes.hasData) unmatched.push(describeUnmatched(term, unknownNames, context));
+  else if (unknownNames.length > 0) {
+    reportUnknownNames(term, unknownNames, context);
+    isValid = false;
+  }
+  return { nodes: selected, isValid, dependsOnData, unmatched };
 }
 
 function selectGroup(name: string, term: WordSyntax, stack: GroupStack, context: Context): Selection {
@@ -250,11 +295,20 @@ function recordReferences(term: WordSyntax, drafts: readonly NodeDraft[], { note
   for (const target of new Set(drafts.map(({ node }) => node.span))) note({ kind: "node", span, target });
 }
 
-function reportUnmatchedGlob({ text, span }: WordSyntax, context: Context): void {
-  const { suggestion, advice } = suggestRemedy(() => nearestPattern(text, context.nodes.drafts.keys()), context);
+/** `names` are the parts of the term that match nothing. */
+function describeUnmatched(term: WordSyntax, names: readonly string[], context: Context): Unmatched {
+  const { text, span } = term;
+  const findSimilar = (): string | undefined =>
+    isGlob(text) ? nearestPattern(text, context.nodes.drafts.keys()) : findSimilarName(text, context);
+  const { suggestion, advice } = suggestRemedy(findSimilar, context);
   const label = didYouMean(suggestion, "no matching node");
-  const words = { message: `no node matches \`${text}\``, label, nearest: suggestion, help: advice };
-  context.report(diagnose(emptySelector, span, words));
+  const words = {
+    message: `no node matches \`${isGlob(text) ? text : joinNames(names)}\``,
+    label,
+    nearest: suggestion,
+    help: advice,
+  };
+  return { term, isMisspelled: isMisspelling(text, suggestion), diagnose: (code) => diagnose(code, span, words) };
 }
 
 function reportUnknownNames({ text, span }: WordSyntax, names: readonly string[], context: Context): void {

@@ -3,7 +3,7 @@ import type { Report } from "../../catalog/value-type.ts";
 import { diagnose } from "../../diagnostics/code.ts";
 import { formatList } from "../../diagnostics/wording.ts";
 import type { NarrowingSyntax, WordSyntax } from "../../syntax/syntax.ts";
-import { emptySelector, unknownSetting } from "../codes.ts";
+import { emptySelector, unknownSetting, selectorUnmatched } from "../codes.ts";
 import { mergeBlocks } from "../amend/merge.ts";
 import { asMap } from "../values/block-forms.ts";
 import type { Level, LinkContext } from "../context.ts";
@@ -67,7 +67,7 @@ export function createCascade(block: Block, selection: Selection, place: BlockPl
       reportWholeRole(layer.block, place, report);
       if (narrowing.selector === undefined) continue;
       const selected = selectors.select(narrowing.selector);
-      if (outer.isValid)
+      if (outer.isValid && outer.nodes.length > 0)
         for (const term of narrowing.selector.terms) reportOutside(term, outerNodes, selectors, report);
       const nodes = selected.nodes.filter(({ draft }) => outerNodes.has(draft));
       for (const { draft } of nodes) {
@@ -122,7 +122,8 @@ function reportOutside(
   if (!isValid || outside.length === 0 || (mayExceed && outside.length < nodes.length)) return;
   const names = outside.map(({ draft }) => draft.node.name);
   const message = `${formatList(names)} ${names.length === 1 ? "is" : "are"} not selected by the enclosing block`;
-  report(diagnose(emptySelector, term.span, { message, label: "outside the enclosing block", nodes: names }));
+  const code = mayExceed || outside.some(({ draft }) => draft.entry !== undefined) ? selectorUnmatched : emptySelector;
+  report(diagnose(code, term.span, { message, label: "outside the enclosing block", nodes: names }));
 }
 
 /**

@@ -47,7 +47,7 @@ export function linkEnsemble(
   occupancy: Occupancy,
   originals: Originals,
 ) {
-  const { target, report, resolver, selectors } = context;
+  const { target, report, selectors } = context;
   // `draftRole` reads the block again, but duplicate diagnostics are dropped.
   const block = readBlock(syntax.block, rolePlace(target), context);
   const servers = block.settings.get("servers");
@@ -63,7 +63,7 @@ export function linkEnsemble(
     report(diagnose(emptySelector, roleSpan(syntax), { message, label: "missing `on` or `servers`", help }));
   }
 
-  const selected = syntax.selector === undefined ? emptySelection : selectors.select(syntax.selector);
+  const selected = syntax.selector === undefined ? emptySelection : selectors.select(syntax.selector, "role");
   const observerSelection = selectObservers(block.settings.get("observers"), context);
   const observers = new Set(observerSelection.nodes.map(({ draft }) => draft));
   // An observer that is also in the selector keeps its position. Other observers come last.
@@ -73,15 +73,13 @@ export function linkEnsemble(
     isValid: selected.isValid && observerSelection.isValid,
   };
   const role = draftRole(syntax, name, target, selection, occupancy, context);
-  const idsEntry = block.settings.get("ids");
-  const idsDatum = idsEntry && resolver.datum(idsEntry.value, undefined);
 
   const members: Member[] = [];
   const list: EnsembleServer[] = [];
   const { span, instance } = role;
   const hasIdsFromNames = selected.dependsOnData === true || observerSelection.dependsOnData === true;
   const own = { name, span, target, instance, syntax, hasIdsFromNames };
-  const ids = assignIds(own, selection, idsDatum, context);
+  const ids = assignIds(own, selection, block.settings.get("ids")?.value, context);
   const ensemble: Ensemble = { kind: "ensemble", external: false, members, servers: list, ...own };
   addMembers(ensemble, members, role, { ...context, instance }, (node) => ({
     id: ids.get(node)?.id,

@@ -1,21 +1,23 @@
 // Assigns ZooKeeper server IDs. The default is the 1-based position in the selector or, if data decides which nodes are
-// servers, the number in the node's name. `ids` overrides it.
+// servers, the number in the node's name. `ids` overrides it, with a map or with a value of each node, such as "${node.zoo_id}".
 import { rejectValue } from "../../catalog/types/text.ts";
 import { plainText, type Datum, type DatumEntry } from "../../catalog/datum.ts";
 import type { Report } from "../../catalog/value-type.ts";
 import { diagnose, type Diagnostic } from "../../diagnostics/code.ts";
-import { didYouMean, formatList } from "../../diagnostics/wording.ts";
+import { didYouMean, formatList, useRunningIds } from "../../diagnostics/wording.ts";
 import { type Span, inClusterFile } from "../../text/source.ts";
 import { myidMissing, myidRange, myidUnknown } from "../codes.ts";
 import { withoutQuotes } from "../names/findings.ts";
 import { nearestPattern } from "../names/nearest-pattern.ts";
-import type { NodeDraft } from "../nodes/nodes.ts";
-import type { Ensemble, Origin } from "../../model/cluster.ts";
+import { type NodeDraft, viewOf } from "../nodes/nodes.ts";
+import type { Ensemble, Origin, EnsembleServer } from "../../model/cluster.ts";
 import { addItem } from "../../syntax/edits.ts";
-import type { EnsembleSyntax } from "../../syntax/syntax.ts";
+import type { EnsembleSyntax, ValueSyntax } from "../../syntax/syntax.ts";
 import { reportTwice } from "../values/blocks.ts";
 import type { SelectedNode, Selection } from "../nodes/selectors.ts";
 import type { LinkContext } from "../context.ts";
+import { asTyped } from "../values/json-text.ts";
+import { findIdLabel } from "../nodes/labels.ts";
 
 /** 0 is accepted here, and the check `myid-zero` warns about it. */
 const lowestId = 0;
@@ -25,7 +27,7 @@ const highestId = 255;
 export interface MemberId {
   readonly id: number;
   readonly origin: Origin;
-  readonly key?: "name" | "address";
+  readonly key?: EnsembleServer["idKey"];
 }
 
 /**
@@ -40,9 +42,12 @@ export function assignIds(
     hasIdsFromNames,
   }: Pick<Ensemble, "name" | "syntax" | "span" | "hasIdsFromNames">,
   { nodes: members, isValid }: Selection,
-  ids: Datum | undefined,
-  { report, note, baseSources }: Pick<LinkContext, "report" | "note" | "baseSources">,
+  written: ValueSyntax | undefined,
+  { report, note, resolver, baseSources }: Pick<LinkContext, "report" | "note" | "resolver" | "baseSources">,
 ): ReadonlyMap<NodeDraft, MemberId> {
+  if (written !== undefined && resolver.dependsOnNode(written))
+    return idsFromLabels(members, written, { report, resolver });
+  const ids = written && resolver.datum(written, undefined);
   const selector = syntax.selector?.span ?? head;
   // If the data has an error, the members are unknown.
   const reportIds = isValid || hasIdsFromNames !== true ? report : () => undefined;
@@ -87,9 +92,31 @@ export function assignIds(
   return assigned;
 }
 
-/** 3 for `zk3` and `zk03.example.com`. NaN if the name has no such number. */
+function idsFromLabels(
+  members: readonly SelectedNode[],
+  written: ValueSyntax,
+  { report, resolver }: Pick<LinkContext, "report" | "resolver">,
+): ReadonlyMap<NodeDraft, MemberId> {
+  const assigned = new Map<NodeDraft, MemberId>();
+  for (const { draft } of members) {
+    const value = resolver.datum(written, viewOf(draft, resolver));
+    const datum = value && asTyped(value, report);
+    // Inventories often have numbers as strings.
+    const id = datum && readId(draft.node.name, datum.kind === "string" ? { ...datum, kind: "word" } : datum, report);
+    if (datum !== undefined && id !== undefined)
+      assigned.set(draft, { id, key: "label", origin: { kind: "written", span: datum.span } });
+  }
+  return assigned;
+}
+
+/** `10.0.0.3`, or a name that a cloud provider forms from it, such as `ip-10-0-0-3.ec2.internal`. */
+export function isAddressName(name: string): boolean {
+  return /^\d+(?:\.\d+){3}$|^[^.]*?(?<!\d)\d{1,3}(?:[-_]\d{1,3}){3}(?:\.|$)/.test(name);
+}
+
+/** 3 for `zk3` and `zk03.example.com`. NaN if the name has no such number, or only as part of an address. */
 export function numberInName(name: string): number {
-  return Number(/(?<!\d)\d+$/.exec(name.split(".", 1)[0] ?? "")?.[0]);
+  return isAddressName(name) ? NaN : Number(/(?<!\d)\d+$/.exec(name.split(".", 1)[0] ?? "")?.[0]);
 }
 
 /** The suggested IDs follow the highest one in use, because a gap may be a retired server's. */
@@ -108,11 +135,17 @@ function diagnoseUnnumbered(
     .slice(0, highestId)
     .map((name, index) => `${name}: ${highest + index + 1}`)
     .join(", ");
-  const setting = `ids = { ${entries} }`;
+  const key = written === undefined ? findIdLabel(members.map(({ draft }) => draft.node)) : undefined;
+  const setting = key === undefined ? `ids = { ${entries} }` : `ids = "\${node.${key}}"`;
+  const remedy = written === undefined ? `set \`${setting}\`` : `add \`${entries}\` to \`ids\``;
+  const orLabel =
+    written === undefined && key === undefined ? ', or take them from a label: `ids = "${node.LABEL}"`' : "";
   const words = {
     message: `${formatList(names)} ${names.length === 1 ? "has" : "have"} no server ID, because a position in data doesn't identify a server`,
-    label: `no number from 1 to ${highestId} at the end of the name`,
-    help: `${written === undefined ? `set \`${setting}\`` : `add \`${entries}\` to \`ids\``}; if the servers are running, use the IDs in their myid files`,
+    label: names.some(isAddressName)
+      ? "an address doesn't give an ID"
+      : `no number from 1 to ${highestId} at the end of the name`,
+    help: `${useRunningIds}; ${remedy}${orLabel}`,
   };
   const fix = written === undefined ? { title: `Add \`${setting}\``, edits: [addItem(syntax, setting)] } : undefined;
   return diagnose(myidMissing, selector, words, { fix });
@@ -125,7 +158,12 @@ function readIds(
   report: Report,
 ): ReadonlyMap<string, DatumEntry> {
   if (ids.kind !== "map") {
-    rejectValue(ids, { name: "ids" }, "a map such as { master1: 1, master3: 9 }", report);
+    rejectValue(
+      ids,
+      { name: "ids" },
+      'a map such as { master1: 1, master3: 9 }, or a label such as "${node.zoo_id}"',
+      report,
+    );
     return new Map();
   }
   const names = new Set(members.map(({ draft }) => draft.node.name));

@@ -66,7 +66,7 @@ export function linkRoles(declarations: Declarations, context: LinkContext): Lin
   const zkDefaults = createZkDefaults(declarations, known, context);
 
   const draft = (syntax: RoleSyntax, selector: SelectorSyntax, name: string, target: DaemonTarget): RoleDraft =>
-    draftRole(syntax, name, target, context.selectors.select(selector), occupancy, context);
+    draftRole(syntax, name, target, context.selectors.select(selector, "role"), occupancy, context);
 
   const linkMasters = (): { readonly masters?: Masters; readonly zk?: ZkOrigin | undefined } => {
     const syntax = declarations.masters;

@@ -25,8 +25,8 @@ export interface CompilerHost {
   readonly filesRead?: ReadonlyMap<string, FileRead>;
   /** Makes a path absolute. */
   readonly resolvePath?: (path: string, from: Source) => string;
-  /** The files in a directory and its subdirectories, relative to that directory. */
-  readonly filesBelow?: (directory: string, from: Source) => readonly string[];
+  /** The files in a directory and `depth` levels of subdirectories, relative to that directory. */
+  readonly filesBelow?: (directory: string, from: Source, depth?: number) => readonly string[];
   /** Why a file that exists can't be read: `it is larger than 64 MB`. */
   readonly whyUnreadable?: (path: string, from: Source) => string | undefined;
   readonly isOversized?: (path: string, from: Source) => boolean;

@@ -3,21 +3,23 @@ import { maxFileSize } from "../../../support/limits.ts";
 import { hasPrivateKey } from "../../../support/pem-text.ts";
 import { Secret } from "../../../support/secret.ts";
 import { outOfRange } from "../../catalog/codes.ts";
-import type { Datum } from "../../catalog/datum.ts";
+import { type Datum, plainText } from "../../catalog/datum.ts";
 import { rejectValue } from "../../catalog/types/text.ts";
 import type { Report } from "../../catalog/value-type.ts";
-import { diagnose, type Diagnostic, type Words } from "../../diagnostics/code.ts";
+import { diagnose, type Diagnostic, type Words, replaceText } from "../../diagnostics/code.ts";
 import { nearest } from "../../diagnostics/nearest.ts";
 import { spanKey } from "../../model/spans.ts";
 import type { WordSyntax } from "../../syntax/syntax.ts";
 import { isText } from "../../text/decode.ts";
-import type { Source, Span } from "../../text/source.ts";
+import { type Source, type Span, partOf, spanText } from "../../text/source.ts";
 import { fileMissing, secretMissing, unknownName } from "../codes.ts";
 import type { CompilerHost } from "./compiler-host.ts";
 import type { JsonFiles } from "./json-file.ts";
 import { withName } from "./passwords.ts";
 import { checkBlanks, checkContents } from "./pasted-text.ts";
 import { valueSizeRange } from "./size-limit.ts";
+import { datumOf, type JsonValue } from "./json-values.ts";
+import { didYouMean } from "../../diagnostics/wording.ts";
 
 /** A missing secret is treated as an unknown value. It is an error only for commands that need the value. */
 export interface MissingSecret {
@@ -103,18 +105,39 @@ function readText(
   if (text !== undefined && isText(text)) return text;
   const { why, help: usual } = text === undefined ? unreadable(host.whyUnreadable?.(path, from)) : notText;
   const message = `cannot read file \`${path}\`${why}`;
-  return report(
-    diagnose(fileMissing, span, { message, label: "cannot be read", help: why === "" ? usual : (help ?? usual) }),
-  );
+  const near = why === "" ? findSimilarPath(path, from, host) : undefined;
+  const words = { message, label: didYouMean(near, "cannot be read"), help: why === "" ? usual : (help ?? usual) };
+  const start = spanText(span).indexOf(`"${path}"`) + 1;
+  const fix =
+    near === undefined || start === 0 ? undefined : replaceText(partOf(span, start, start + path.length), near);
+  return report(diagnose(fileMissing, span, words, { fix }));
+}
+
+/** The most similar file in the same directory. */
+function findSimilarPath(path: string, from: Source, host: CompilerHost): string | undefined {
+  const directory = path.slice(0, path.lastIndexOf("/") + 1);
+  const near = nearest(path.slice(directory.length), host.filesBelow?.(directory || ".", from, 0) ?? []);
+  return near && directory + near;
 }
 
 function readJson(argument: Datum, span: Span, context: CallContext, node?: string): Datum | undefined {
+  const value = locateJsonValue(argument, span, context, node);
+  const datum = value && datumOf(value, context.report);
+  return datum && withName(datum, /#(?:.*\/)?(.*)$/s.exec(plainText(argument) ?? "")?.[1] ?? "");
+}
+
+/** The value of a call of `json(…)`, before it is converted. Undefined if an error was reported. */
+export function locateJsonValue(
+  argument: Datum,
+  span: Span,
+  context: CallContext,
+  node?: string,
+): JsonValue | undefined {
   const [, path, pointer = ""] = /^([^#]+)(?:#(.*))?$/s.exec(argument.kind === "string" ? argument.text : "") ?? [];
   if (path === undefined) return rejectValue(argument, { name: "json" }, '"PATH" or "PATH#/KEY"', context.report);
   const from = argument.span.source;
   const read = (): string | undefined => readText(path, from, span, context, "use a JSON file in UTF-8 or UTF-16");
-  const datum = context.jsonFiles.read({ path, pointer, argument, call: span, node, read });
-  return datum && withName(datum, pointer.slice(pointer.lastIndexOf("/") + 1));
+  return context.jsonFiles.locate({ path, pointer, argument, call: span, node, read });
 }
 
 function readFile(argument: Datum, span: Span, context: CallContext): Datum | undefined {

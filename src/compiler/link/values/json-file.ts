@@ -1,14 +1,14 @@
-// Reads the value of `json("PATH#/KEY")`. Its parts have spans in the JSON file, so that errors point there.
-import { groupBy, groupsOfSeveral } from "../../../support/group-by.ts";
+// Reads the file of `json("PATH#/KEY")`, and finds the value that the keys lead to.
+import { groupBy } from "../../../support/group-by.ts";
 import { maskValues } from "../../../support/json.ts";
 import { JsonDepthError, JsonError, locateJson, type JsonEntry, type JsonNode } from "../../../support/locate-json.ts";
 import { maxJsonDepth, maxValueSize } from "../../../support/limits.ts";
-import { memoize } from "../../../support/memoize.ts";
+import { memoize, memoizeLast } from "../../../support/memoize.ts";
 import { isRelatedToPasswords } from "../../../support/plain-passwords.ts";
 import { tryTo } from "../../../support/try-to.ts";
-import { partSpan, plainText, type Datum, type DatumEntry, type DatumKey } from "../../catalog/datum.ts";
-import { allOf, type Report } from "../../catalog/value-type.ts";
-import { diagnose, replaceText, type Diagnostic, type Words } from "../../diagnostics/code.ts";
+import { partSpan, plainText, type Datum, type DatumKey } from "../../catalog/datum.ts";
+import type { Report } from "../../catalog/value-type.ts";
+import { diagnose, replaceText, type Diagnostic } from "../../diagnostics/code.ts";
 import { nearest } from "../../diagnostics/nearest.ts";
 import { didYouMean, formatList } from "../../diagnostics/wording.ts";
 import { excerpt } from "../../syntax/problem.ts";
@@ -17,7 +17,8 @@ import { spanText, type Source, type Span } from "../../text/source.ts";
 import { jsonInvalid, limitExceeded } from "../codes.ts";
 import type { CompilerHost } from "./compiler-host.ts";
 import { maskedSource, maskSecrets } from "./json-secrets.ts";
-import { isSensitive, outputOf, unsafeValueOf } from "./json-wrappers.ts";
+import { isSensitive, outputOf } from "./json-wrappers.ts";
+import { headOf, onlyEntry, unwrap, type JsonFile, type JsonObject, type JsonValue } from "./json-values.ts";
 
 interface JsonRequest {
   readonly path: string;
@@ -32,8 +33,8 @@ interface JsonRequest {
 }
 
 export interface JsonFiles {
-  /** Returns undefined if an error was reported. */
-  read(request: JsonRequest): Datum | undefined;
+  /** Finds the value of a call, without converting it. Returns undefined if an error was reported. */
+  locate(request: JsonRequest): JsonValue | undefined;
   lookups(): readonly NodeLookup[];
 }
 
@@ -48,22 +49,13 @@ export interface NodeLookup {
 /** By object: the lookup of each call, and the nodes whose missing entry has been reported. */
 type Lookups = Map<JsonNode, { readonly bySource: Map<Source, NodeLookup>; readonly missing: Set<string> }>;
 
-type JsonObject = Extract<JsonNode, { kind: "map" }>;
-
-interface JsonFile {
-  readonly root: JsonNode;
-  readonly text: string;
-  /** The text for diagnostics, in which passwords are masked. */
-  readonly shown: string;
-}
-
 /** Parses each file once, although a call can be evaluated for each node. */
 export function createJsonFiles(host: CompilerHost, report: Report): JsonFiles {
   const files = new Map<string, JsonFile | undefined>();
   const sourcesOf = memoize((_call: Span) => new Map<string, Source>());
-  const valuesOf = memoize((_source: Source) => new Map<string, Datum | undefined>());
+  const valuesOf = memoize((_source: Source) => new Map<string, JsonValue | undefined>());
   const lookups: Lookups = new Map();
-  const read = (request: JsonRequest): Datum | undefined => {
+  const locate = (request: JsonRequest): JsonValue | undefined => {
     const { path, pointer, argument, call } = request;
     const names = host.nameFile?.(path, argument.span.source) ?? { uri: path, name: path };
     if (!files.has(names.uri)) files.set(names.uri, parseFile(request, names, report));
@@ -76,10 +68,16 @@ export function createJsonFiles(host: CompilerHost, report: Report): JsonFiles {
     if (!values.has(pointer)) values.set(pointer, select(file, source, request, lookups, report));
     return values.get(pointer);
   };
-  return { read, lookups: () => [...lookups.values()].flatMap(({ bySource }) => [...bySource.values()]) };
+  return { locate, lookups: () => [...lookups.values()].flatMap(({ bySource }) => [...bySource.values()]) };
 }
 
 const adviceOnSize = "extract the values that the cluster needs, for example with jq";
+
+/** A cluster is linked again for its base, for its secrets and after each edit, usually with the same file. */
+const parseText = memoizeLast((text: string): JsonFile => {
+  const root = locateJson(text, maxJsonDepth);
+  return { root, text, shown: maskSecrets(text, root) };
+});
 
 function parseFile(
   { path, call, read }: JsonRequest,
@@ -98,8 +96,7 @@ function parseFile(
     return report(diagnose(jsonInvalid, call, { message: `\`${path}\` is empty`, label: "not JSON", help }));
   }
   try {
-    const root = locateJson(text, maxJsonDepth);
-    return { root, text, shown: maskSecrets(text, root) };
+    return parseText(text);
   } catch (error) {
     if (!(error instanceof JsonError)) throw error;
     const shown = maskValues(text);
@@ -128,81 +125,22 @@ const entriesOf = memoize(
     new Map(groupBy(node.kind === "map" ? node.entries : [], ({ key }) => key)),
 );
 
-/** Follows the keys of the pointer, and converts the value that they lead to. */
+/** Follows the keys of the pointer. */
 function select(
   file: JsonFile,
   source: Source,
   request: JsonRequest,
   lookups: Lookups,
   report: Report,
-): Datum | undefined {
-  const spanOf = ({ start, end }: Pick<JsonNode, "start" | "end">): Span => ({ source, start, end });
-  const headOf = (node: JsonNode): Span =>
-    spanOf(node.kind === "scalar" ? node : { start: node.start, end: node.start + 1 });
-  const keyOf = (entry: JsonEntry): DatumKey => ({ key: entry.key, keySpan: spanOf(entry) });
-  const reject = (span: Span, words: Words): undefined => report(diagnose(jsonInvalid, span, words));
-
-  /** `next` is the key that follows, which can name the wrapper's `value` itself. */
-  function unwrap(node: JsonNode, next?: string): JsonNode | undefined {
-    if (!isSensitive(node)) return next === "value" ? node : (outputOf(node) ?? node);
-    const help = 'select a different output with "PATH#/NAME"; read passwords with `secret(…)`';
-    return reject(headOf(node), {
-      message: "`json(…)` can't read a sensitive output, because its values are not treated as secrets",
-      label: "sensitive",
-      help,
-    });
-  }
-
-  function only([first, second]: readonly JsonEntry[]): JsonEntry | undefined {
-    if (second === undefined) return first;
-    return reject(spanOf(second), {
-      message: `duplicate key \`${excerpt(second.key)}\``,
-      label: "duplicate",
-      help: "remove one of them",
-    });
-  }
-
-  function convert(node: JsonNode): Datum | undefined {
-    const unsafe = unsafeValueOf(node);
-    if (unsafe !== undefined) return convert(unsafe);
-    const span = headOf(node);
-    if (node.kind === "list") {
-      const items = allOf(node.items.map(convert));
-      return items && { kind: "list", items, span };
-    }
-    if (node.kind === "map") return convertObject(node, span);
-    if (typeof node.value === "string") return { kind: "string", text: node.value, span };
-    if (node.value !== null) return { kind: "word", text: file.text.slice(node.start, node.end), span };
-    const help = "the value may not have been known when the file was written; generate the file again";
-    return reject(span, { message: "expected a value, found `null`", label: "no value", help });
-  }
-
-  /** As in Terraform, a field whose value is `null` is omitted. */
-  function convertObject(object: JsonObject, span: Span): Datum | undefined {
-    const repeated = groupsOfSeveral(object.entries, ({ key }) => key);
-    for (const same of repeated.values()) only(same);
-    if (repeated.size > 0) return undefined;
-    const entries: DatumEntry[] = [];
-    const nulls: DatumKey[] = [];
-    for (const entry of object.entries) {
-      if (entry.value.kind === "scalar" && entry.value.value === null) {
-        nulls.push(keyOf(entry));
-        continue;
-      }
-      const node = object === file.root ? unwrap(entry.value) : entry.value;
-      const value = node && convert(node);
-      if (value !== undefined) entries.push({ key: entry.key, keySpan: spanOf(entry), value });
-    }
-    if (entries.length + nulls.length < object.entries.length) return undefined;
-    return nulls.length === 0 ? { kind: "map", entries, span } : { kind: "map", entries, span, nulls };
-  }
+): JsonValue | undefined {
+  const keyOf = ({ key, start, end }: JsonEntry): DatumKey => ({ key, keySpan: { source, start, end } });
 
   /** Each label of a node can have a call of its own, but a missing node is reported only for the first. */
   function lookUpNode(name: string, object: JsonObject): "found" | "missing" {
     const known = lookups.get(object) ?? { bySource: new Map<Source, NodeLookup>(), missing: new Set<string>() };
     lookups.set(object, known);
     if (!entriesOf(object).has(name)) {
-      if (!known.missing.has(name)) report(missingNode(name, object, headOf(object), request));
+      if (!known.missing.has(name)) report(missingNode(name, object, headOf(object, source), request));
       known.missing.add(name);
       return "missing";
     }
@@ -213,17 +151,17 @@ function select(
   }
 
   const keys = request.pointer.split("/").filter((key) => key !== "");
-  let node = unwrap(file.root, keys[0]);
+  let node = unwrap(file.root, source, report, keys[0]);
   for (const [index, written] of keys.entries()) {
     if (node === undefined) return undefined;
     const key = unescapeKey(written);
     if (key === request.node && node.kind === "map" && lookUpNode(key, node) === "missing") return undefined;
     const same = entriesOf(node).get(key);
-    if (same === undefined) return report(missingKey(key, node, headOf(node), request));
-    const entry = only(same);
-    node = entry && unwrap(entry.value, keys[index + 1]);
+    if (same === undefined) return report(missingKey(key, node, headOf(node, source), request));
+    const entry = onlyEntry(same, source, report);
+    node = entry && unwrap(entry.value, source, report, keys[index + 1]);
   }
-  return node && convert(node);
+  return node && { file, source, node };
 }
 
 /** The escapes of JSON Pointer (RFC 6901). */

@@ -23,7 +23,7 @@ import type { Declarations } from "../names/declarations.ts";
 import type { Findings } from "../names/findings.ts";
 import type { MapResolver } from "./block-forms.ts";
 import { reportTwice } from "./blocks.ts";
-import { functionNamed, type CallContext, type MissingSecret, type SecretUse } from "./functions.ts";
+import { functionNamed, type CallContext, type MissingSecret, type SecretUse, locateJsonValue } from "./functions.ts";
 import type { CompilerHost } from "./compiler-host.ts";
 import { createJsonFiles, type NodeLookup } from "./json-file.ts";
 import { maskedText } from "./json-secrets.ts";
@@ -31,10 +31,13 @@ import { interpolateNode, type NodeView } from "./node-view.ts";
 import { namedPassword, notedPasswords, withName } from "./passwords.ts";
 import { createSizeLimiter } from "./size-limit.ts";
 import { unknownVariable, type Names } from "./variable-names.ts";
+import type { JsonValue } from "./json-values.ts";
 
 export interface Resolver extends MapResolver {
   /** Returns undefined if an error was reported. `node` is required if the value depends on the node. */
   datum(value: ValueSyntax, node: NodeView | undefined): Datum | undefined;
+  /** Like `datum`, but a value from `json(…)` isn't converted, because only parts of it may be needed. */
+  data(value: ValueSyntax): Datum | JsonValue | undefined;
   /** Whether the value may differ from node to node. */
   dependsOnNode(value: ValueSyntax): boolean;
   /** Where the value is defined, following references to a `let` or to `-D`. */
@@ -90,6 +93,7 @@ export function createResolver(
   };
   return {
     datum: (value, node) => resolveWhole(value, node, context),
+    data: (value) => resolveData(value, context),
     dependsOnNode: context.dependsOnNode,
     origin: (value) => originOf(value, context),
     definition: (value) => followVariables(value, context),
@@ -105,6 +109,14 @@ function resolveWhole(value: ValueSyntax, node: NodeView | undefined, context: C
   const isAlone = value.kind === "string" && value.parts.length === 1 && value.parts[0]?.kind === "interpolation";
   const isWord = isAlone && datum?.kind === "string" && /^[\w.*?%+/-]+$/.test(datum.text);
   return isWord ? { ...datum, kind: "word" } : datum;
+}
+
+function resolveData(value: ValueSyntax, context: Context): Datum | JsonValue | undefined {
+  const call = followVariables(value, context);
+  if (call.kind !== "call" || call.callee.text !== "json" || call.hasError === true || call.argument === undefined)
+    return resolveWhole(value, undefined, context);
+  const argument = resolve(call.argument, { node: undefined, stack: [], nodeLets: new Map() }, context);
+  return argument && locateJsonValue(argument, call.span, context);
 }
 
 function resolve(value: ValueSyntax, scope: Scope, context: Context): Datum | undefined {

@@ -20,7 +20,7 @@ export function expectDeclarations(reader: Reader): ListHooks<Parts> {
     afterItem({ items }) {
       const parsed = items.pop() as DeclarationSyntax;
       // Splitting comes first, because it reports an error that must mark the declarations too.
-      const declarations = parsed.kind === "node" ? splitNode(reader, parsed) : [parsed];
+      const declarations = parsed.kind === "node" && !("selector" in parsed) ? splitNode(reader, parsed) : [parsed];
       const errors = reader.problems.slice(earlierErrorCount);
       const block = "block" in parsed ? parsed.block?.span : undefined;
       const hasError = errors.some(({ span }) => block === undefined || !isWithin(span, block));
@@ -45,6 +45,12 @@ function splitNode(reader: Reader, node: NodeSyntax): readonly NodeSyntax[] {
   if (node.modifier !== undefined) return [node];
   const addresses = node.addresses.slice(0, 1).map((address) => ({ ...address, hasError: true }) as const);
   return names.map((pattern) => ({ ...node, pattern, addresses, span: pattern === first ? node.span : pattern.span }));
+}
+
+/** Whether `drop node` has more than a name, with which it is an amendment like any other. */
+export function startsNodeRemoval(reader: Reader): boolean {
+  if (!reader.isNext(t.Drop) || !reader.isNext(t.Node, 2) || !reader.isNext(t.Name, 3)) return false;
+  return [t.Equals, t.Comma, t.Except].some((type) => reader.isNext(type, 4));
 }
 
 /** The `amend` or `drop` before a declaration. The rules nest as `amendment`, `declaration`, and then `node` or the like. */

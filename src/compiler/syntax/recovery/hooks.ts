@@ -30,6 +30,7 @@ import {
   reportMissingPath,
   reportSpacesInName,
   reportWordAfterClient,
+  startsNodeRemoval,
 } from "./declarations.ts";
 import { getSelectorKey, reportLabelAsAddress, reportMissingLabelValue, startsLabelValue } from "./labels.ts";
 import { expectBracketedList, expectHeaderList } from "./lists.ts";
@@ -53,7 +54,15 @@ function recoverDeclarations(reader: Reader): Recovery {
   const declarationStart: PartHooks<Parts> = { when: () => reader.startsDeclaration() };
   const name = expectName(reader, "a name");
   return {
-    file: { list: expectDeclarations(reader), parts: { declaration: declarationStart, amendment: declarationStart } },
+    file: {
+      list: expectDeclarations(reader),
+      parts: {
+        declaration: declarationStart,
+        nodeRemoval: { when: () => reader.startsDeclaration() && startsNodeRemoval(reader) },
+        amendment: declarationStart,
+      },
+    },
+    nodeRemoval: { parts: { selector: { after: endHeader } } },
     include: { parts: { STRING: { missing: ({ first }) => reportMissingPath(reader, first), after: endHeader } } },
     let: { parts: { NAME: name, "=": anySeparator, value: expectAssignedValue(reader, "=", endHeader) } },
     cluster: { parts: { NAME: { ...name, after: ({ NAME }) => reportSpacesInName(reader, NAME) } } },
@@ -147,7 +156,7 @@ function recoverClauses(reader: Reader): Recovery {
         NAME: { ...expectName(reader, "a name"), missing: (parts) => reportMissingInstanceName(reader, parts) },
       },
     },
-    selector: { list: expectHeaderList(reader, "nodes", ({ parent }) => parent?.on ?? parent?.["="]) },
+    selector: { list: expectHeaderList(reader, "nodes", ({ parent }) => parent?.on ?? parent?.["="] ?? parent?.node) },
     exclusion: { list: expectHeaderList(reader, "nodes") },
     term: { parts: { NAME: term } },
     equality: {

@@ -48,6 +48,7 @@ import {
   repairLabelMembership,
   repairLabelSelector,
   repairMissingLabelValue,
+  repairWhere,
 } from "./selectors.ts";
 
 /**
@@ -68,6 +69,7 @@ const repairs: readonly (readonly [Repair, ...TokenType[]])[] = [
   [repairVariableName, t.Word, t.LetReference],
   [repairExtraAs, t.As],
   [repairMissingPattern, t.From],
+  [repairWhere, t.Bare],
   [repairHeaderWord, t.Bare, t.String, t.At],
   // Before `repairConnective`, which would read the `and` before a label as a comma.
   [repairLabelSelector, t.Name, t.Junk],

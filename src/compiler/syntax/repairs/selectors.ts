@@ -88,7 +88,8 @@ function allowsExclusion(scan: Scan, clause: Token): boolean {
 }
 
 const filterWords = new Set(["where", "with", "if", "and", "&", "&&"]);
-const labelComparison = /^(?:(?:where|with|if|and|&&?) +)?(?:node\.)?([\w.-]+) *(==|!=|[=:]) *("[^"\n]*"|\$?[\w.-]+)/;
+const labelComparison =
+  /^(?:(?:where|with|if|and|&&?) +)?(?:node\.)?([\w.-]+) *(==|!=|[<>]=?|=~|[=:]) *("[^"\n]*"|\$?[\w.-]+)/;
 
 /** Reports a label with a different operator (`on role == worker`), or as a filter (`on a* where rack = r1`). */
 export function repairLabelSelector(scan: Scan, token: Token): boolean {
@@ -110,6 +111,10 @@ export function repairLabelSelector(scan: Scan, token: Token): boolean {
   if (operator === "=") return false;
   // `zk1:2181` is more likely a node with a port, and the colons in `fd00:a::1` are part of a word.
   if (operator === ":" && (/^\d/.test(value) || token.image.includes(":"))) return false;
+  if (/[<>~]/.test(operator ?? "")) {
+    report(scan, consumeText(scan, token, written), problems.labelComparison(written, key));
+    return true;
+  }
   const selector = operator === "!=" ? `* except ${term}` : term;
   // `except` applies to the whole selector, so it can replace only a negation that is the only term.
   const isAlone =
@@ -118,6 +123,17 @@ export function repairLabelSelector(scan: Scan, token: Token): boolean {
   if (operator === "!=" && !isAlone) report(scan, span, problems.labelOperator(written, `NODES except ${term}`));
   else suggest(scan, span, problems.labelOperator(written, selector), selector, { safe: operator === "==" });
   return true;
+}
+
+/** Reads `agents where role = agent` as `agents on role = agent`. */
+export function repairWhere(scan: Scan, token: Token): boolean {
+  const isRole =
+    isAny(scan.output.at(-1), t.Agents, t.Masters) ||
+    isAny(scan.output.at(-2), t.Agents, t.Ensemble, t.Framework, t.As);
+  if (token.image !== "where" || !isRole || !isTopLevel(scan) || findClause(scan) !== undefined) return false;
+  if (peek(scan, 2)?.image !== "=" || isOf(scan.output.at(-1), t.On)) return false;
+  suggest(scan, getSpan(scan, token), problems.whereForOn, "on", { safe: true });
+  return consume(scan, 1, retype(token, t.On, "on"));
 }
 
 const membershipTest = /^([\w.-]+) +in +[[(] *([^[\](){}\r\n]+?) *[\])](?! *=)/;
@@ -232,6 +248,7 @@ function expectsNode(scan: Scan): boolean {
   }
   // `on` is a value in `key = on`, and `except` is a key in `drop except`.
   if (isOf(previous, t.On)) return !isOf(output.at(-2), t.Separator);
+  if (isOf(previous, t.Node)) return isOf(output.at(-2), t.Drop) && isTopLevel(scan);
   return isOf(previous, t.Except) && !isAny(output.at(-2), t.Separator, t.Drop);
 }
 
@@ -250,6 +267,6 @@ function introducesNames(tokens: readonly Token[], index: number): boolean {
   const previous = tokens[index - 1];
   if (tokens[index]?.image === "=") return isOf(tokens[index - 2], t.Group) || previous?.image === selectorSetting;
   // `drop except` removes a setting with that name.
-  if (isOf(previous, t.Drop)) return isOf(tokens[index], t.On);
+  if (isOf(previous, t.Drop)) return isAny(tokens[index], t.On, t.Node);
   return isAny(tokens[index], t.On, t.At, t.Except) && !isOf(previous, t.Separator);
 }

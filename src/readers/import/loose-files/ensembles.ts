@@ -12,6 +12,7 @@ import { isPlaceholderHost } from "../../hosts/syntax/placeholders.ts";
 import type { InferredHost } from "./read-host.ts";
 import { folderOf } from "./paths.ts";
 import { idsOnSharedHosts, lineMatchesHost, ownLine, serverOf, type Server, type ServerLine } from "./server-lines.ts";
+import { isAddressName } from "../../../compiler/link/roles/ids.ts";
 
 export interface InferredEnsemble {
   readonly servers: Group<Server>;
@@ -141,7 +142,7 @@ function idInOwnFiles(server: Server): number | undefined {
 }
 
 function numberInName({ host }: Server): number | undefined {
-  const digits = host.node.name.match(/\d+/g)?.at(-1);
+  const digits = isAddressName(host.node.name) ? undefined : host.node.name.match(/\d+/g)?.at(-1);
   return digits === undefined ? undefined : Number(digits);
 }
 

@@ -9,6 +9,7 @@ import {
   mastersMissing,
   missingCluster,
   unknownName,
+  selectorUnmatched,
 } from "../../../compiler/link/codes.ts";
 import { collapseRanges } from "../../../compiler/link/names/collapse-ranges.ts";
 import { withoutQuotes } from "../../../compiler/link/names/findings.ts";
@@ -75,6 +76,7 @@ function findMissing(diagnostic: Diagnostic, own: AnalyzedFile): readonly Missin
       // Of `m[1..5]`, only `m[4..5]` may be missing.
       return [nodes(patternSize(term) === names.length ? [term] : collapseRanges(names.map((name) => [name])).flat())];
     case emptySelector.code:
+    case selectorUnmatched.code:
       if (!isGlob(term)) return firstNodes(diagnostic, own);
       return addsNodes(diagnostic, own) ? nodesMatching(term) : [];
     case "syntax-error":

@@ -27,7 +27,7 @@ import { optionCard } from "../hover/option-card.ts";
 import { declareRequest } from "../request.ts";
 import type { FilePosition } from "../session.ts";
 import { suggestProducts } from "../suggest/clients.ts";
-import { suggestKinds, suggestSelector } from "../suggest/declared-names.ts";
+import { suggestKinds, suggestSelector, suggestNode } from "../suggest/declared-names.ts";
 import { fitClauses, fitDeclarations, fitInPlace, fitKeys, fitMapKeys, labelOnly, withSpace } from "../suggest/fit.ts";
 import { suggestMapKeys } from "../suggest/nested-values.ts";
 import { suggestKeys } from "../suggest/keys.ts";
@@ -44,6 +44,8 @@ import { includedBy } from "../../../compiler/link/includes.ts";
 import { declarationDocs, wordDoc } from "../../explain/language-docs.ts";
 import { plainText, type Datum } from "../../../compiler/catalog/datum.ts";
 import { candidateNodes, suggestLabelKeys, suggestLabelValues } from "../suggest/labels.ts";
+import { hasData } from "../../../compiler/link/amend/node-changes.ts";
+import { type Analysis } from "../../../compiler/analysis.ts";
 
 export const completion = declareRequest(
   CompletionRequest.type,
@@ -168,10 +170,10 @@ function suggestClause(label: string, detail: string | undefined): Suggestion {
 
 const commonDeclarations = ["cluster", "node", "ensemble", "client", "let", "masters", "agents", "framework"];
 
-/** Suggests `cluster` and `masters` only until they are declared, and `amend` and `drop` only with an include. */
+/** Suggests `cluster` and `masters` only until they are declared, and `amend` and `drop` only with an include or data. */
 function suggestDeclarations({ analysis, file }: FilePosition): Suggestions {
   const declared = new Set(analysis.files.flatMap(({ declarations }) => declarations.map(({ kind }) => kind)));
-  const modifiers = file.declarations.some(({ kind }) => kind === "include") ? modifierWords : [];
+  const modifiers = file.declarations.some((each) => each.kind === "include" || hasData(each)) ? modifierWords : [];
   return [...declarationWords, ...modifiers]
     .filter((word) => !((word === "cluster" || word === "masters") && declared.has(word)))
     .map((word) => {
@@ -250,7 +252,21 @@ function suggestInheritedDeclarations({ analysis, source }: FilePosition, cursor
     .flatMap((label) => label.slice(start.length, label.length - end.length) || []);
   // The name of agents is optional.
   const clauses = start === "agents " ? fitClauses([suggestClause("on", clauseDetails["on"])], cursor) : [];
-  return [...parts.map((label) => withSpace({ kind: "value", label }, word, next)), ...clauses];
+  const inherited = parts.map((label) => withSpace({ kind: "value", label }, word, next));
+  return [...inherited, ...clauses, ...(end === "" ? suggestDataNodes(analysis, `${modifier} ${start}`) : [])];
+}
+
+/** In larger clusters, single nodes aren't suggested. */
+const maxDataNodes = 200;
+
+/** What follows `typed` in a change to the nodes from data. */
+function suggestDataNodes({ cluster }: Analysis, typed: string): Suggestions {
+  const nodes = cluster?.nodes.filter(({ entry }) => entry !== undefined) ?? [];
+  if (nodes.length === 0) return [];
+  if (typed === "amend " || typed === "drop ") return [suggestClause("node", "nodes from data")];
+  if (!typed.endsWith(" node ")) return [];
+  const labels = typed.startsWith("drop") ? suggestLabelKeys(nodes, ({ length }) => length < nodes.length) : [];
+  return [...labels, ...(nodes.length > maxDataNodes ? [] : nodes.map(suggestNode))];
 }
 
 /** The keys for `amend ensemble main { drop | }`: those that the amended declarations have in the same block or section. */

@@ -65,6 +65,9 @@ export async function runTrial(edit: Edit, context: Context): Promise<Trial> {
     if (trial.rounds.length === 3) return fail(trial, "allow", "it stays blocked", blocked);
     files = withAllowComments(files, context.random.pick(blocked).findings);
     for (const checkout of [repository, ...checkouts]) checkout.write(files);
+    // A warning doesn't stop a compile.
+    for (const checkout of checkouts.filter(({ state }) => state === "last compile"))
+      checkout.shell(`rm -rf out; cp -a '${repository.folder}/out' out`);
     // A command without secrets may have accepted the edit, and replaced the snapshot.
     for (const checkout of checkouts.filter(({ state }) => state === "snapshot"))
       checkout.write({ "cluster.snap": repository.read("cluster.snap") });
