@@ -114,28 +114,6 @@ export function withNewSetting(source: string): string {
   return source.replace("agents on r* {", "$&\n  gc_delay = 2d");
 }
 
-type Host = readonly [name: string, variables: object];
-
-/** The Ansible inventory for `clusterOf(nodes)`. The hosts have no `ansible_host`, because the connection is local. */
-export function inventoryOf(nodes: number): object {
-  const { masters, racks } = sizesOf(nodes);
-  const group = (hosts: readonly Host[]): object => ({ hosts: Object.fromEntries(hosts) });
-  const numbers = (length: number): number[] => Array.from({ length }, (_, index) => index + 1);
-  const servers = numbers(masters).map((number): Host => [`master${number}`, { ip: `10.0.0.${number}` }]);
-  const agents = racks.flatMap((count, rack) =>
-    numbers(count).map((number): Host => [
-      `r${rack + 1}n${number}`,
-      { ip: `${networkOf(rack)}.${number}`, rack: `r${rack + 1}` },
-    ]),
-  );
-  return {
-    zookeeper: group(servers),
-    master: group(servers),
-    marathon: group(servers.slice(0, 2)),
-    agent: group(agents),
-  };
-}
-
 /**
  * @param count The number of agents, 125 in each network.
  * @param distance The distance between their addresses. The firewall merges adjacent ones into ranges.

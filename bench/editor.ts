@@ -1,13 +1,14 @@
 // Measures the language server as an editor uses it: types a character in a cluster file, and waits for diagnostics.
 import assert from "node:assert";
 import { spawn } from "node:child_process";
-import { mkdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import {
   createMessageConnection,
   StreamMessageReader,
   StreamMessageWriter,
+  type MessageConnection,
   type PublishDiagnosticsParams,
   type Range,
 } from "vscode-languageserver/node";
@@ -24,27 +25,12 @@ export async function measureKeystrokes(mesosc: string, folder: string, racks: n
     mkdirSync(dirname(join(folder, name)), { recursive: true });
     writeFileSync(join(folder, name), text);
   }
-  const server = spawn(process.execPath, [mesosc, "lsp", "--stdio"], {
-    env: { ...process.env, MESOSC_LSP_DEBOUNCE: "0" },
-    stdio: ["pipe", "pipe", "inherit"],
-  });
-  const connection = createMessageConnection(
-    new StreamMessageReader(server.stdout),
-    new StreamMessageWriter(server.stdin),
-  );
+  const connection = startServer(mesosc);
   let published: (notification: PublishDiagnosticsParams) => void = () => undefined;
   connection.onNotification("textDocument/publishDiagnostics", (notification: PublishDiagnosticsParams) =>
     published(notification),
   );
-  connection.listen();
-  const workspaceFolders = [{ uri: pathToFileURL(folder).href, name: "racks" }];
-  await connection.sendRequest("initialize", {
-    processId: process.pid,
-    rootUri: null,
-    workspaceFolders,
-    capabilities: {},
-  });
-  await connection.sendNotification("initialized", {});
+  await initialize(connection, folder);
 
   const documents = Object.entries(texts)
     .filter(([name]) => name !== "cluster.mesos")
@@ -83,8 +69,51 @@ export async function measureKeystrokes(mesosc: string, folder: string, racks: n
     // `=` at the start of any line is a syntax error.
     times.push(await edit(document, { start, end: start }, "=", true), await edit(document, { start, end }, "", false));
   }
+  await stop(connection);
+  return times.slice(warmUp).sort((left, right) => left - right)[Math.floor(measured * 0.95)] ?? NaN;
+}
+
+/** The milliseconds from the start of the server to the first diagnostics of a file. */
+export async function measureOpening(mesosc: string, file: string): Promise<number> {
+  const start = performance.now();
+  const connection = startServer(mesosc);
+  const published = new Promise((resolve) => connection.onNotification("textDocument/publishDiagnostics", resolve));
+  await initialize(connection, dirname(file));
+  const textDocument = {
+    uri: pathToFileURL(file).href,
+    text: readFileSync(file, "utf8"),
+    version: 1,
+    languageId: "mesos",
+  };
+  await connection.sendNotification("textDocument/didOpen", { textDocument });
+  await published;
+  const elapsed = performance.now() - start;
+  await stop(connection);
+  return elapsed;
+}
+
+function startServer(mesosc: string): MessageConnection {
+  const { stdout, stdin } = spawn(process.execPath, [mesosc, "lsp", "--stdio"], {
+    env: { ...process.env, MESOSC_LSP_DEBOUNCE: "0" },
+    stdio: ["pipe", "pipe", "inherit"],
+  });
+  return createMessageConnection(new StreamMessageReader(stdout), new StreamMessageWriter(stdin));
+}
+
+async function initialize(connection: MessageConnection, folder: string): Promise<void> {
+  connection.listen();
+  const workspaceFolders = [{ uri: pathToFileURL(folder).href, name: "bench" }];
+  await connection.sendRequest("initialize", {
+    processId: process.pid,
+    rootUri: null,
+    workspaceFolders,
+    capabilities: {},
+  });
+  await connection.sendNotification("initialized", {});
+}
+
+async function stop(connection: MessageConnection): Promise<void> {
   await connection.sendRequest("shutdown");
   await connection.sendNotification("exit");
   connection.dispose();
-  return times.slice(warmUp).sort((left, right) => left - right)[Math.floor(measured * 0.95)] ?? NaN;
 }

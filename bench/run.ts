@@ -1,29 +1,35 @@
 // Benchmarks mesosc against peers, lower bounds and its previous release. docs/reference/performance.md describes the method.
 import { execFileSync, spawnSync } from "node:child_process";
-import {
-  lstatSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-  type Stats,
-} from "node:fs";
-import { cpus, tmpdir } from "node:os";
+import { lstatSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync, type Stats } from "node:fs";
+import { cpus } from "node:os";
 import { delimiter, dirname, join } from "node:path";
-import { ansibleVersion, requireSameFiles, timePlaybook } from "./ansible.ts";
 import { agentsWithFirewall, clientNetworks, clusterOf, labeledClusterOf, rolesOf, withNewSetting } from "./cluster.ts";
 import { measureKeystrokes } from "./editor.ts";
-import { alternate, median, medianRatio, peakMemory, printRatio, printRow, time, timeAndMemory } from "./measure.ts";
+import { alternate, medianRatio, peakMemory, printRatio, printRow, time, timeAndMemory } from "./measure.ts";
 import { layouts, zooCfg } from "./plain-files.ts";
-import { previousRelease, programOf } from "./release.ts";
 import { sized } from "./size.ts";
-
-const project = join(import.meta.dirname, "..");
+import {
+  current,
+  firstCompile,
+  inMilliseconds,
+  memory,
+  mesosc,
+  previous,
+  project,
+  release,
+  removed,
+  scratch,
+  writeInput,
+  writeInventory,
+  type Build,
+} from "./builds.ts";
+import { inventoryOf } from "./inventory.ts";
+import { measureScaling } from "./scaling.ts";
+import { measureJsonnet } from "./jsonnet.ts";
 
 const parts: Readonly<Record<string, () => void | Promise<void>>> = {
+  scaling: measureScaling,
+  jsonnet: measureJsonnet,
   startup: measureStartup,
   check: measureCheck,
   "zoo-cfg": measureZooCfg,
@@ -35,9 +41,6 @@ const parts: Readonly<Record<string, () => void | Promise<void>>> = {
   plan: measurePlan,
   since: measureSince,
   large: measureLargeCluster,
-  baseline: measureBaseline,
-  "ansible-6": () => measureAnsible(6),
-  "ansible-100": () => measureAnsible(100, 50),
 };
 
 // The playbooks require the Ansible that `npm run test:install` provides.
@@ -64,58 +67,12 @@ if (selected.some((name) => !Object.hasOwn(parts, name))) {
   process.exit(2);
 }
 
-const release = previousRelease();
-
-// This variable slows down every start of Node, which would flatter the ratio to `node -e 0`.
-delete process.env["NODE_EXTRA_CA_CERTS"];
-
-// Use a memory file system if there is one. Otherwise, the results would mostly measure the disk.
-const memory = statSync("/dev/shm", { throwIfNoEntry: false })?.isDirectory() ? "/dev/shm" : tmpdir();
-const scratch = mkdtempSync(join(memory, "mesosc-bench-"));
-process.on("exit", () => rmSync(scratch, { recursive: true, force: true }));
-process.on("SIGINT", () => process.exit(130));
-process.env["XDG_CACHE_HOME"] = join(scratch, "cache");
-
-/** A build of mesosc, with its own working directory and output directory. */
-type Build = Readonly<Record<"program" | "directory" | "out", string>>;
-
 type Measure = (build: Build) => number | Promise<number>;
 
 interface LowerBound {
   readonly name: string;
   readonly limit?: number;
   readonly measure: () => number;
-}
-
-function buildAt(program: string, name: string): Build {
-  const directory = join(scratch, name);
-  mkdirSync(directory);
-  return { program, directory, out: join(directory, "out") };
-}
-
-const current = buildAt(join(project, "dist/mesosc.js"), "current");
-const previous = buildAt(release.program, "previous");
-
-function mesosc({ program }: Build, ...words: readonly string[]): number {
-  return time([process.execPath, program, ...words]);
-}
-
-function firstCompile(build: Build, input: string): number {
-  return mesosc(build, "compile", input, "-o", removed(build.out));
-}
-
-function removed(path: string): string {
-  rmSync(path, { recursive: true, force: true });
-  return path;
-}
-
-function writeInput(name: string, source: string | Buffer): string {
-  writeFileSync(join(scratch, name), source);
-  return join(scratch, name);
-}
-
-function inMilliseconds(times: readonly number[]): string {
-  return `${Math.round(median(times)).toLocaleString("en")} ms`;
 }
 
 /** Measures the current build, the previous release, and optionally a lower bound. */
@@ -206,7 +163,7 @@ function measurePlainHosts(): void {
 }
 
 async function measureCompile(): Promise<void> {
-  const input = writeInput("cluster.mesos", clusterOf(1_000));
+  const input = writeInventory("main", inventoryOf(997));
   const copy = join(scratch, "copy");
   await compare("first compile of 1,000 nodes", 9, (build) => firstCompile(build, input), {
     name: "cp -r of the output",
@@ -269,9 +226,9 @@ function keystrokesIn(racks: number): Measure {
 }
 
 async function measurePlan(): Promise<void> {
-  const input = writeInput("cluster.mesos", clusterOf(1_000));
+  const input = writeInventory("main", inventoryOf(997));
   for (const build of [previous, current]) firstCompile(build, input);
-  await comparePlans(1_000, 7);
+  await comparePlans("1,000", writeInventory("changed", inventoryOf(997, { isChanged: true })), 7);
   const { small, large } = await alternate(3, { small: planOfNetworks(2_000), large: planOfNetworks(20_000) });
   printRow("plan of 20,000 changed client networks", inMilliseconds(large));
   printRatio("  2,000 networks", inMilliseconds(small), medianRatio(large, small), 10);
@@ -313,9 +270,8 @@ function planOfNetworks(count: number): () => number {
 }
 
 /** Plans a new setting on every agent of the cluster that both builds compiled last. */
-async function comparePlans(nodes: number, rounds: number): Promise<void> {
-  const changed = writeInput("changed.mesos", withNewSetting(clusterOf(nodes)));
-  const name = `plan of ${nodes.toLocaleString("en")} changed nodes`;
+async function comparePlans(nodes: string, changed: string, rounds: number): Promise<void> {
+  const name = `plan of ${nodes} changed nodes`;
   await compare(name, rounds, (build) => mesosc(build, "plan", changed, "--from", build.out));
   printMemory("  peak memory", 200, "plan", changed, "--from", current.out);
 }
@@ -324,7 +280,7 @@ async function measureLargeCluster(): Promise<void> {
   const input = writeInput("cluster.mesos", clusterOf(10_000));
   firstCompile(previous, input);
   printMemory("compile of 10,000 nodes, peak memory", 150, "compile", input, "-o", removed(current.out));
-  await comparePlans(10_000, 3);
+  await comparePlans("10,000", writeInput("changed.mesos", withNewSetting(clusterOf(10_000))), 3);
   const words = ({ directory, out }: Build): readonly string[] => [
     "import",
     out,
@@ -334,54 +290,6 @@ async function measureLargeCluster(): Promise<void> {
   await compare("import of 10,000 nodes", 1, (build) => mesosc(build, ...words(build)));
   printMemory("  peak memory", 500, ...words(current));
   for (const { out } of [previous, current]) removed(out);
-}
-
-/** Compares with a fixed release, so that the small slowdowns of several releases can't add up unnoticed. */
-async function measureBaseline(): Promise<void> {
-  const version = "0.10.0";
-  const baseline = buildAt(release.version === version ? release.program : programOf(version), "baseline");
-  async function row(name: string, rounds: number, limit: number, measure: Measure): Promise<void> {
-    const times = await alternate(rounds, { baseline: () => measure(baseline), current: () => measure(current) });
-    printRow(name, inMilliseconds(times.current));
-    printRatio(
-      `  mesosc ${version}`,
-      inMilliseconds(times.baseline),
-      medianRatio(times.current, times.baseline),
-      limit,
-    );
-  }
-  const roles = writeInput("roles.mesos", rolesOf(2_000));
-  await row("check of 10,000 lines with 2,000 roles", 9, 1, (build) => mesosc(build, "check", roles));
-
-  const input = writeInput("cluster.mesos", clusterOf(10_000));
-  for (const build of [baseline, current]) firstCompile(build, input);
-  const changed = writeInput("changed.mesos", withNewSetting(clusterOf(10_000)));
-  await row("plan of 10,000 changed nodes", 5, 1, (build) => mesosc(build, "plan", changed, "--from", build.out));
-  for (const { out } of [baseline, current]) removed(out);
-
-  await row("diagnostics after a keystroke, 1,000 lines", 5, 0.8, keystrokesIn(4));
-  await row("diagnostics after a keystroke, 10,000 lines", 3, 1, keystrokesIn(40));
-}
-
-/** `minimum` is the factor by which mesosc must be faster. Ansible runs only once, because it takes minutes. */
-async function measureAnsible(nodes: number, minimum?: number): Promise<void> {
-  const version = ansibleVersion();
-  if (version === undefined)
-    return printRow(`Ansible for ${nodes} nodes`, "", "", "", "SKIPPED: ansible-playbook not found");
-  const input = writeInput("cluster.mesos", clusterOf(nodes));
-  const output = join(scratch, "ansible");
-  const { own } = await alternate(11, { own: () => firstCompile(current, input) });
-  const peer = timePlaybook(nodes, removed(output), scratch, current.out);
-  requireSameFiles(current.out, output);
-  const factor = peer / median(own);
-  const target = minimum === undefined ? [] : [`≥ ${minimum} ×`, factor < minimum ? "MISSED" : ""];
-  printRow(`first compile of ${nodes} nodes`, inMilliseconds(own));
-  printRow(
-    `  ansible-core ${version} (its time ÷ mesosc's)`,
-    inMilliseconds([peer]),
-    `${factor.toFixed(0)} ×`,
-    ...target,
-  );
 }
 
 console.log(`Node ${process.version}, ${cpus().length} × ${cpus()[0]?.model}, files in ${memory}\n`);

@@ -14,6 +14,8 @@ export const maxMissingFiles = 1000;
 export const maxWildcards = 8;
 /** Alternatives that the braces in a glob expand to. */
 export const maxAlternatives = 1000;
+/** The patterns of all `exclude` globs, after their braces are expanded. Each is matched against every file. */
+export const maxExcludePatterns = 5000;
 /** How often the search for one glob may reach a directory again through symbolic links. */
 export const maxRevisits = 10_000;
 export const maxIncludeDepth = 100;

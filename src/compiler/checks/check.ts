@@ -27,6 +27,8 @@ export interface Finding extends Words {
   readonly related?: readonly Related[] | undefined;
   /** Overrides the check's severity for a less certain finding. */
   readonly severity?: Severity | undefined;
+  /** Set if a rollout asks for the name of what is abandoned, which then accepts the finding. */
+  readonly isConfirmedByName?: boolean;
   /** Overrides the check's rank for a less harmful finding. */
   readonly rank?: Rank | undefined;
   /**

@@ -1,6 +1,7 @@
 // Stores the long settings of a bundle once per manifest. Each agent's firewall lists all agents, so copies would grow quadratically.
 import { isObject } from "../../support/json.ts";
 import { sha256 } from "./digest.ts";
+import { memoizeLast } from "../../support/memoize.ts";
 
 /** In characters of JSON. Shorter settings stay in every entry, where they are easier to read. */
 const shortestShared = 1024;
@@ -8,10 +9,14 @@ const shortestShared = 1024;
 /** Returns a function that takes a manifest's bundles in order. Equal settings get one `settingsId`, and only the first keeps them. */
 export function settingsEncoder(): (bundle: object) => object {
   const written = new Set<string>();
+  // Equal rules are usually the same string, and so are compared without reading them.
+  const idOf = memoizeLast((settings: unknown): string | undefined => {
+    const text = JSON.stringify(settings);
+    return text.length < shortestShared ? undefined : sha256(text).slice(0, 32);
+  });
   return (bundle) => {
-    const text = "settings" in bundle ? JSON.stringify(bundle.settings) : "";
-    if (text.length < shortestShared) return bundle;
-    const settingsId = sha256(text).slice(0, 32);
+    const settingsId = "settings" in bundle ? idOf(bundle.settings) : undefined;
+    if (settingsId === undefined) return bundle;
     if (written.has(settingsId)) return { ...bundle, settings: undefined, settingsId };
     written.add(settingsId);
     return { ...bundle, settingsId };

@@ -4,9 +4,11 @@ import type { ClusterTrees, NodeTree } from "../generate/tree.ts";
 import { nodeEntry } from "./manifest.ts";
 import { Secret } from "../../support/secret.ts";
 import { contentOf, parentOf, type ClusterOutput, type Digest } from "./output.ts";
+import { settingsEncoder } from "./shared-settings.ts";
 
 /** Archives with a secret have mode 0600. */
 export function tarOutput(trees: ClusterTrees): ClusterOutput {
+  const encodeBundle = settingsEncoder();
   return {
     trees,
     async format(tree, digest) {
@@ -14,7 +16,7 @@ export function tarOutput(trees: ClusterTrees): ClusterOutput {
       const secret = tree.files.some((file) => file.content instanceof Secret);
       const path = `${tree.node}.tar`;
       return {
-        entry: nodeEntry(tree, digest, { archive: { content, secret } }),
+        entry: nodeEntry(tree, digest, { archive: { content, secret }, encodeBundle }),
         outputs: [{ kind: "file", path, mode: secret ? 0o600 : 0o644, content, secret }],
         optionFolders: [],
       };

@@ -2,12 +2,14 @@
 import type { ClusterTrees, NodeTree, TreeFile } from "../generate/tree.ts";
 import { nodeEntry } from "./manifest.ts";
 import { contentOf, type ClusterOutput, type NodeOutput } from "./output.ts";
+import { settingsEncoder } from "./shared-settings.ts";
 
 /** Files get their modes regardless of the umask, and belong to the current user. */
 export function treeOutput(trees: ClusterTrees): ClusterOutput {
+  const encodeBundle = settingsEncoder();
   return {
     trees,
-    format: (tree, digest) => ({ entry: nodeEntry(tree, digest), ...folderOf(tree) }),
+    format: (tree, digest) => ({ entry: nodeEntry(tree, digest, { encodeBundle }), ...folderOf(tree) }),
   };
 }
 

@@ -1,10 +1,11 @@
 // Parses the state file (`out.deployed`), which has one line of JSON for each service and bundle.
+// Thousands of firewalls can list the same addresses. Their lines then have a `settingsId`, and one more line has the settings.
 // The executor's state_file.py accepts the same files.
 import { isObject, parseJson } from "../../support/json.ts";
 import { bundleId, type BundleRecord, type ClusterRecord, type NodeRecord, type ServiceRecord } from "./record.ts";
 import { MalformedRecord } from "./fields.ts";
 import { readEndedService, readLineFields, readLineFormat } from "./readers.generated.ts";
-import { bundleFormat, readBundle, readService, recordFormat, type DigestOf } from "./stored.ts";
+import { bundleFormat, readBundle, readService, recordFormat, type DigestOf, sharingFormat } from "./stored.ts";
 
 export interface StateLine {
   /** Starts at 1. */
@@ -21,6 +22,13 @@ export interface StateLine {
   readonly service: ServiceRecord | undefined;
   /** Set instead of `service` if the line describes a bundle. */
   readonly bundle?: BundleRecord | undefined;
+  /** The line that has the settings of the bundle, if `text` only refers to them. */
+  readonly shared?: SharedSettings | undefined;
+}
+
+interface SharedSettings {
+  readonly text: string;
+  readonly settings: unknown;
 }
 
 /** The first line that can't be used. The reason never quotes the line. */
@@ -31,13 +39,15 @@ export type StateDamage =
 /** Skips blank lines and exact repetitions. Without `digestOf`, the secrets in the records can't be compared. */
 export function parseState(text: string, digestOf?: DigestOf): readonly StateLine[] | StateDamage {
   const lines = new Map<string, StateLine>();
-  for (const [index, raw] of text.split(/\r\n?|\n/).entries()) {
+  // Concatenated files can have a byte-order mark on any line.
+  const texts = text.split(/\r\n?|\n/).map((raw) => raw.replace(/^\uFEFF+/, ""));
+  const definitions = texts.map(parseSharedSettings);
+  const shared = new Map(definitions.filter((each) => each !== undefined));
+  for (const [index, line] of texts.entries()) {
     const number = index + 1;
-    // Concatenated files can have a byte-order mark on any line.
-    const line = raw.replace(/^\uFEFF+/, "");
-    if (/^[ \t]*$/.test(line)) continue;
+    if (/^[ \t]*$/.test(line) || definitions[index] !== undefined) continue;
     try {
-      const parsed = parseLine(line, number, digestOf);
+      const parsed = parseLine(line, number, shared, digestOf);
       if (parsed === "newer") return { kind: "newer", line: number };
       const key = stateKey(parsed);
       const earlier = lines.get(key);
@@ -90,17 +100,33 @@ function namesItsCluster({ cluster, node, service }: StateLine): boolean {
   return cluster !== undefined && service !== undefined && node.unreached === undefined;
 }
 
-function parseLine(text: string, number: number, digestOf: DigestOf | undefined): StateLine | "newer" {
+/** Undefined for any other line. */
+function parseSharedSettings(text: string): readonly [id: unknown, SharedSettings] | undefined {
+  const value = text.includes('"settingsId"') ? parseJson(text) : undefined;
+  const isShared = isObject(value) && value["format"] === sharingFormat && typeof value["settingsId"] === "string";
+  return isShared ? [value["settingsId"], { text, settings: value["settings"] }] : undefined;
+}
+
+function parseLine(
+  text: string,
+  number: number,
+  sharedSettings: ReadonlyMap<unknown, SharedSettings>,
+  digestOf: DigestOf | undefined,
+): StateLine | "newer" {
   const value = parseJson(text);
   if (!isObject(value) || text.includes("\uFFFD")) throw new MalformedRecord(describeUnparsable(text));
   const { format = recordFormat } = readLineFormat(value, "");
-  if (format > ("bundle" in value ? bundleFormat : recordFormat)) return "newer";
+  const stored = value["bundle"];
+  const isSharing = format === sharingFormat && isObject(stored) && typeof stored["settingsId"] === "string";
+  if (!isSharing && format > ("bundle" in value ? bundleFormat : recordFormat)) return "newer";
   const { node: name, address, os, unreached, cluster, ended } = readLineFields(value, "");
   const node = { name, address, os, unreached };
   const hasEnded = ended !== undefined;
   if ("bundle" in value) {
-    const bundle = readBundle(value["bundle"], digestOf);
-    const line = { number, text, cluster, node, serviceName: bundleId(bundle.name), instance: undefined };
+    const shared = isSharing ? sharedSettings.get(stored["settingsId"]) : undefined;
+    if (isSharing && shared === undefined) throw new MalformedRecord("no line has the settings of `bundle.settingsId`");
+    const bundle = readBundle(isSharing ? { ...stored, settings: shared?.settings } : stored, digestOf);
+    const line = { number, text, shared, cluster, node, serviceName: bundleId(bundle.name), instance: undefined };
     return { ...line, service: undefined, bundle: hasEnded ? undefined : bundle };
   }
   const service = hasEnded ? undefined : readService(value["service"], digestOf);

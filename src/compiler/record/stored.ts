@@ -13,6 +13,9 @@ export const recordFormat = 2;
 /** The format version of state lines with a bundle. Earlier versions of mesosc skip lines with a newer format. */
 export const bundleFormat = 3;
 
+/** The format version of the lines that share the long settings of a bundle. Only the state file has them. */
+export const sharingFormat = 4;
+
 /** Read first, because the other fields of a newer line can have any type. */
 export interface LineFormat {
   /** @minimum 1 */

@@ -16,7 +16,11 @@ const options = { dot: true, nobrace: true, nocomment: true, nonegate: true };
 /** `{./old/,tmp}` becomes `old`, `old/**`, `tmp` and `tmp/**`. A leading `!` has no effect: every glob excludes. */
 const matchersOf = memoize((globs: readonly string[]): readonly Minimatch[] =>
   globs
-    .flatMap((glob) => braceExpand(glob.replace(/^!(?!\()/, ""), { braceExpandMax: maxAlternatives }))
+    .flatMap(expandExclude)
     .map((glob) => posix.normalize(glob).replace(/\/$/, ""))
     .flatMap((glob) => [new Minimatch(glob, options), new Minimatch(`${glob}/**`, options)]),
 );
+
+export function expandExclude(glob: string): readonly string[] {
+  return braceExpand(glob.replace(/^!(?!\()/, ""), { braceExpandMax: maxAlternatives });
+}

@@ -9,6 +9,8 @@ import type { Source } from "../text/source.ts";
 import { settingsInvalid } from "./codes.ts";
 import type { Settings } from "./settings.ts";
 import { validateSettings } from "./validator.generated.ts";
+import { maxExcludePatterns } from "../../support/limits.ts";
+import { expandExclude } from "./exclude.ts";
 
 type Codes = ReadonlyMap<string, Pick<Code, "severity" | "isAssumption">>;
 
@@ -34,9 +36,17 @@ export function readSettings(source: Source, codes: Codes): Settings {
     } else if (isSeverity(severity)) severities.set(code, severity);
   }
   const exclude: string[] = [];
+  let patterns = 0;
   for (const [index, glob] of entriesOf(json, "exclude")) {
     if (typeof glob !== "string" || glob === "") continue;
     const limit = exceededGlobLimit(glob);
+    patterns += limit === undefined ? expandExclude(glob).length : 0;
+    if (patterns > maxExcludePatterns) {
+      const problem = `\`exclude\` has more than ${maxExcludePatterns.toLocaleString("en-US")} patterns`;
+      const words = { problem, label: "exceeds the limit", help: "exclude directories, or use wildcards" };
+      diagnostics.push(diagnose(settingsInvalid, spanAt(json, ["exclude", Number(index)]), words));
+      break;
+    }
     if (limit === undefined) exclude.push(glob);
     else {
       const words = {

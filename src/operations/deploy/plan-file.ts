@@ -26,6 +26,7 @@ import { describeDependents, stepText } from "../plan/steps/step-text.ts";
 import { stepsFor } from "../plan/steps/steps.ts";
 import { rollingStrategy } from "../plan/strategy/strategy.ts";
 import { hasVoters } from "../plan/strategy/membership.ts";
+import type { Finding } from "../../compiler/checks/check.ts";
 
 /** The executor's input, which alone determines the order of a rollout. */
 export interface ExecutorPlan {
@@ -175,7 +176,12 @@ export function executorPlan(groups: readonly ServiceGroup[], plan: Plan | undef
     steps: plan === undefined ? possibleBackups(groups) : plannedSteps(plan, groups),
     outline: (plan?.steps ?? []).map((step) => ({ action: step.action, subject: step.service, text: stepText(step) })),
     change: changeId(groups),
-    problems: plan === undefined ? [] : blockingDecisions(plan).map(problemText),
+    problems:
+      plan === undefined
+        ? []
+        : blockingDecisions(plan)
+            .filter(({ data }) => (data as Finding).isConfirmedByName !== true)
+            .map(problemText),
     ...(plan !== undefined && plan.clients.length > 0 && { clientChanges: clientChanges(plan) }),
     ...(plan !== undefined && { changedSettings: rowsOf(plan).slice(0, 50).map(changeText) }),
     imported: importedFacts(plan?.changes ?? []),

@@ -35,7 +35,7 @@ import { outputIn } from "../output/deployable-output.ts";
 import { writeOutput } from "../../compiler/output/write-output.ts";
 import type { CliContext } from "../../compiler/cli-context.ts";
 import { serviceLines } from "../state/lines.ts";
-import { saveKey } from "../state/update-state.ts";
+import { saveKey, withSharedSettings } from "../state/update-state.ts";
 import { treeOf } from "../output/node-trees.ts";
 
 /** A cluster, and its comparison with the deployed state. */
@@ -84,7 +84,7 @@ export class ExecutorDirectory {
       this.#usesKey ||= secret;
       return digestWith(this.#key)(content, secret);
     };
-    this.#savedText = output.state.map(({ text }) => `${text}\n`).join("");
+    this.#savedText = withSharedSettings(output.state.map(({ text }) => `${text}\n`).join(""), output.state);
     const baseline = deployedBaseline(output);
     const text = this.#savedText || (baseline === undefined ? "" : serviceLines(baseline, secretDigests(this.#digest)));
     writeFileSync(this.path + STATE_SUFFIX, text);

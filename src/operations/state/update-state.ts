@@ -32,10 +32,18 @@ export function updateState(
   const key = readKey(output) ?? createKey();
   const digestOf = secretDigests(digestWith(key));
   const lines = readState(output, digestOf).map((line) => withoutPasswords(line, digestOf));
-  const text = withSeen(change(lines, digestOf), keepsSeen ? lines : []);
+  const text = withSharedSettings(withSeen(change(lines, digestOf), keepsSeen ? lines : []), lines);
   // The next compile needs the same key to compare the secrets.
   if (text.includes('{"secret":')) saveKey(output, key);
   writeState(output, text);
+}
+
+/** Appends the settings that the remaining lines refer to. */
+export function withSharedSettings(text: string, previous: readonly StateLine[]): string {
+  if (!text.includes('"settingsId"')) return text;
+  return (
+    text + [...new Set(previous.flatMap(({ shared }) => (shared === undefined ? [] : `${shared.text}\n`)))].join("")
+  );
 }
 
 /** Any other line keeps its text, with the fields that this version doesn't read. */

@@ -109,7 +109,10 @@ function entriesWithFaults(cluster: Cluster, data: DataForm, host: Host): readon
   const stale = Object.fromEntries(Object.keys(labels).map((key) => [key, "stale"]));
   const address = includesHost(data.amendedAddresses, host) ? "10.250.0.1" : addressOf(cluster, host);
   const own = entryOf(cluster, data, host, address, includesHost(data.amendedLabels, host) ? stale : labels);
-  const twin: Entry = [twinName(cluster, host), entryOf(cluster, data, host, "10.250.0.2", labels)];
+  const twin: Entry = [
+    twinName(cluster, host),
+    entryOf(cluster, data, host, "10.250.0.2", { ...labels, twin: twinName(cluster, host) }),
+  ];
   return [[nameOf(cluster, host), own], ...(includesHost(data.droppedTwins, host) ? [twin] : [])];
 }
 
@@ -118,7 +121,10 @@ function printChanges(cluster: Cluster, data: DataForm, host: Host): readonly No
   const lines: NodeLine[] = [];
   if (includesHost(data.amendedLabels, host)) lines.push({ head, settings: asSettings(labelsOf(cluster, host)) });
   if (includesHost(data.amendedAddresses, host)) lines.push({ head: `${head} at "${addressOf(cluster, host)}"` });
-  if (includesHost(data.droppedTwins, host)) lines.push({ head: `drop node ${twinName(cluster, host)}` });
+  const twin = twinName(cluster, host);
+  const selectors = [twin, `twin = ${twin}`, `gone9, ${twin}`, `twin = ${twin} except gone9`];
+  if (includesHost(data.droppedTwins, host))
+    lines.push({ head: `drop node ${selectors[data.keyOrder % selectors.length]}` });
   return lines;
 }
 
@@ -127,8 +133,13 @@ function entryOf(cluster: Cluster, data: DataForm, host: Host, address: string, 
   const fields = { ...(data.layout === "one map" && poolOf(cluster, host).settings), ...labels };
   if (Object.keys(fields).length === 0 && data.addressField !== "private_ip") return address;
   // A later field among `address`, `ip` and `ansible_host` isn't the address, wherever it is written.
-  const ignored = { ansible_host: "192.0.2.1", metadata: { image: "debian" }, retired_at: null };
-  return { ...ignored, ...fields, [data.addressField]: address };
+  const ignored = { ansible_host: "192.0.2.1", metadata: { image: "{{ image }}", disks: [null] }, retired_at: null };
+  const blank = ["", " ", "\r", "\u200b"][(data.keyOrder + host.number) % 4] ?? "";
+  const typed = Object.entries(labels).map(([key, value]) => [
+    key,
+    Array.isArray(value) ? value.map((item) => blank + item) : value,
+  ]);
+  return { ...ignored, ...fields, ...Object.fromEntries(typed), [data.addressField]: address + blank };
 }
 
 function printJson(data: DataForm, pools: readonly Pool[], entriesOf: (host: Host) => readonly Entry[]): string {

@@ -127,7 +127,7 @@ describe.skipIf(lacks("git"))("submodules", () => {
     );
     const { exitCode, results, messages } = await plan("c.mesos --since HEAD", "clone");
     expect(exitCode, messages).toBe(0);
-    expect(results).toMatch(/Not compared.*site\/pw/s);
+    expect(results).toMatch(/^no changes/);
   });
 });
 

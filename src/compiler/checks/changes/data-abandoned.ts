@@ -43,6 +43,7 @@ ensemble kafka on m[1..3] { clientPort = 2182  peerPort = 2889  electionPort = 3
       const title = target.role === "masters" ? "the masters" : roleTitle({ kind: target.role, name });
       yield {
         span: cluster.span,
+        isConfirmedByName: target.role !== "framework",
         message: `the change stops ${title} on ${joinNames(lost)}, and abandons ${target.role === "masters" ? "their" : "its"} data`,
         label: `no longer has ${title}`,
         help: `declare ${title} again; if you no longer need the data, allow the change`,

@@ -13,6 +13,7 @@ import type { Step } from "../steps/step.ts";
 import type { Plan } from "../plan.ts";
 import type { PlannedChange } from "../changes/planned-change.ts";
 import { stepText } from "../steps/step-text.ts";
+import { memoizeLast } from "../../../support/memoize.ts";
 
 export interface PlanJson {
   /** The nodes whose services or node-level files change. */
@@ -81,7 +82,9 @@ interface BundleJson {
   readonly files?: FilesReasonJson;
   /** Whether the new files are activated with commands. */
   readonly reloads: boolean;
-  /** The changed settings; empty for bundles that are added or removed. */
+  /** The node of an earlier entry with the same `name`, whose long `differences` apply here too. Omitted if there is none. */
+  readonly differencesOf?: string;
+  /** The changed settings; empty for bundles that are added or removed, and with `differencesOf`. */
   readonly differences: readonly {
     readonly name: string;
     /** Missing if it was not set. */
@@ -225,7 +228,7 @@ export function planJson(plan: Plan): PlanJson {
   return {
     nodes: { added: nodes.added, changed: nodes.changed, removed: nodes.removed },
     changes: changes.map(changeJson),
-    ...(bundles.length > 0 && { bundles: bundles.map(bundleJson) }),
+    ...(bundles.length > 0 && { bundles: bundlesJson(bundles) }),
     steps: steps.map(stepJson),
     ...(abandoned.length > 0 && { abandoned: abandoned.map(abandonedJson) }),
     ...(clients.length > 0 && { clients: clients.map(clientChangeJson) }),
@@ -263,6 +266,28 @@ function changeJson({ node, kind, service, previous, target, changes, files, mem
       predecessor: { kind: predecessor.kind, name: predecessor.name, image: predecessor.image },
     }),
   };
+}
+
+/** In characters. */
+const longestRepeated = 1024;
+
+/** Each agent's firewall lists all agents, so repeating the differences would grow quadratically. */
+function bundlesJson(changes: readonly BundleChange[]): readonly BundleJson[] {
+  const firstNodes = new Map<string, string>();
+  const keyOf = memoizeLast((name: string, differences: BundleChange["differences"]) => {
+    const isPlain = differences.every(
+      ({ before = "", after = "" }) => typeof before === "string" && typeof after === "string",
+    );
+    const text = isPlain ? JSON.stringify([name, differences]) : "";
+    return text.length > longestRepeated ? text : undefined;
+  });
+  return changes.map((change) => {
+    const key = keyOf(change.name, change.differences);
+    const differencesOf = key === undefined ? undefined : firstNodes.get(key);
+    if (differencesOf !== undefined) return { ...bundleJson({ ...change, differences: [] }), differencesOf };
+    if (key !== undefined) firstNodes.set(key, change.node);
+    return bundleJson(change);
+  });
 }
 
 function bundleJson({ node, name, kind, differences, files, reloads }: BundleChange): BundleJson {

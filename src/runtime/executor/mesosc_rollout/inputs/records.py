@@ -19,7 +19,9 @@ BUNDLE = "bundle@"
 SECRET = re.compile(r'\{"secret": "([^":]*):?([^"]*)"\}')
 """The digest of a secret, in two parts: the fingerprint of the key, and the digest itself."""
 
-NOT_SETTINGS = frozenset({"role", "files", "clients", "access", "ensembles", "aliasedServers", "consents", "references", "joined"})
+NOT_SETTINGS = frozenset(
+    {"role", "files", "clients", "access", "ensembles", "aliasedServers", "consents", "references", "joined"}
+)
 """The fields of a service's record that don't configure the service."""
 
 

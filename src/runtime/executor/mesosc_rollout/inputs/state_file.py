@@ -15,6 +15,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from ..base.errors import RolloutError
+from . import shared_settings
 from .records import NewerFormatError, Record
 
 MAX_BYTES = 500_000_000
@@ -66,9 +67,13 @@ def read(file: Path, key: bytes = b"") -> State:
         raise RolloutError(f"The state file {file} can't be read: {error.strerror}.") from error
     state = State()
     seen: dict[tuple[object, ...], tuple[int, Record]] = {}
-    for number, line in _lines(content):
+    lines = [(number, line, shared_settings.definition(line)) for number, line in _lines(content)]
+    shared = dict(definition for _, _, definition in lines if definition)
+    for number, line, definition in lines:
+        if definition:
+            continue
         try:
-            record = Record.parse(line)
+            record = shared_settings.decode(line, shared)
             first, earlier = seen.setdefault(record.identity, (number, record))
             if first != number and _canonical(earlier) != _canonical(record):
                 raise ValueError(f"line {first} has a different record for {record.name} on {record.fields['node']}")
@@ -92,7 +97,7 @@ def write(file: Path, state: State) -> None:
     if records and state.seen:
         records[0] = records[0].with_fields(seen=state.seen)
     # JSON can contain an escaped surrogate without its pair, which UTF-8 can't encode.
-    content = "".join(f"{record.line}\n" for record in records).encode(errors="backslashreplace")
+    content = "".join(f"{line}\n" for line in shared_settings.encode(records)).encode(errors="backslashreplace")
     if file.is_file() and file.read_bytes() == content:
         return
     partial = file.with_name(f"{file.name}.{os.getpid()}")

@@ -206,7 +206,9 @@ def with_history(record: Record, state: State) -> Record:
     """
     for earlier in state.find(record.address, record.name):
         if earlier.instance == record.instance and "ended" not in earlier.fields:
-            return record.with_service(**{name: earlier.service.get(name) for name in ("clients", "consents", "joined")})
+            return record.with_service(
+                **{name: earlier.service.get(name) for name in ("clients", "consents", "joined")}
+            )
     return record
 
 
