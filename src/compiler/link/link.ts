@@ -49,8 +49,8 @@ import { checkStrings } from "./values/pasted-text.ts";
 import { applyAmendments, findAmendments, suggestAmend, type Amendments } from "./amend/amendments.ts";
 import { inheritanceOf, type Inheritance } from "./amend/inheritance.ts";
 import type { Includes } from "./includes.ts";
-import { hasData } from "./amend/node-changes.ts";
-import { findDroppedNodes, findDropSelectors, type DroppedNodes } from "./nodes/dropped-nodes.ts";
+import { hasData, type DroppedNodes } from "./amend/node-changes.ts";
+import { findDroppedNodes, findDropSelectors } from "./nodes/dropped-nodes.ts";
 import type { NodeContext } from "./nodes/node-blocks.ts";
 
 /** The main file and its included files, in include order. */

@@ -156,9 +156,7 @@ export abstract class Reader extends GrammarParser<Parts> {
   continuesValues(): boolean {
     const isValue = this.isNext(t.Name, 2) || this.isNext(t.Text, 2) || this.isNext(t.LetReference, 2);
     if (!this.isNext(t.Comma) || this.startsDeclaration(2)) return false;
-    // In `observers = zk4, ids = …` and `observers = site = b, tickTime = 2s`, a setting is more likely than a label.
-    const followsLabel = this.isNext(t.Equals, -1) && this.LA(-2) !== this.selectorKey;
-    if (this.startsLabelTerm(2)) return followsLabel && !/[A-Z]/.test(this.LA(2).image);
+    if (this.startsLabelTerm(2)) return true;
     return isValue && !this.isNext(t.Separator, 3) && !this.isNext(t.LeftBrace, 3);
   }
 

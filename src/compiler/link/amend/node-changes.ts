@@ -35,6 +35,9 @@ export interface DeclarationChanges {
 /** The names that each change has found in the data. */
 export type MatchedChanges = Map<NodeChange, Set<string>>;
 
+/** The names of the nodes that selectors drop, by the declaration with its amendments applied. */
+export type DroppedNodes = ReadonlyMap<NodeSyntax, ReadonlySet<string>>;
+
 /** The part of an amendment's history that is read here. */
 interface Declared {
   readonly written: readonly [DeclarationSyntax, ...DeclarationSyntax[]];

@@ -12,12 +12,7 @@ import { failureDomains } from "../../model/failure-domains.ts";
 import type { NodeSyntax, SettingSyntax, ValueSyntax } from "../../syntax/syntax.ts";
 import { cover } from "../../text/source.ts";
 import { keyOf, mergeBlocks } from "../amend/merge.ts";
-import {
-  createChangeMatcher,
-  expandNodePattern,
-  type DeclarationChanges,
-  type MatchedChanges,
-} from "../amend/node-changes.ts";
+import { createChangeMatcher, expandNodePattern, type DeclarationChanges, type MatchedChanges, type DroppedNodes } from "../amend/node-changes.ts";
 import { unknownSetting } from "../codes.ts";
 import { isGlob } from "../names/glob.ts";
 import type { Block } from "../values/blocks.ts";
@@ -30,7 +25,6 @@ import { addressOfEntry, diagnoseEntry, type NodeData } from "./node-data.ts";
 import { fieldsOf, type DataEntry, type Field } from "./data-entries.ts";
 import { asTyped } from "../values/json-text.ts";
 import { firewallSettings } from "./firewall.ts";
-import type { DroppedNodes } from "./dropped-nodes.ts";
 
 export interface DataContext extends NodeContext {
   /** The paths of all interpolations, and `node.KEY` for each label in a selector. */

@@ -4,13 +4,10 @@
 import type { FileSyntax, NodeSyntax, SelectorSyntax } from "../../syntax/syntax.ts";
 import type { Source } from "../../text/source.ts";
 import { nodeChangesOf, type Amendments } from "../amend/amendments.ts";
-import { dropSelectorOf } from "../amend/node-changes.ts";
+import { dropSelectorOf, type DroppedNodes } from "../amend/node-changes.ts";
 import { includedBy, type Includes } from "../includes.ts";
 import type { NodeDraft } from "./nodes.ts";
 import { isOpenEnded, type Selectors } from "./selectors.ts";
-
-/** The names, by the declaration with its amendments applied. */
-export type DroppedNodes = ReadonlyMap<NodeSyntax, ReadonlySet<string>>;
 
 export function findDropSelectors(
   files: readonly FileSyntax[],

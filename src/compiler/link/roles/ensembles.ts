@@ -11,7 +11,7 @@ import { nearest } from "../../diagnostics/nearest.ts";
 import type { Ensemble, EnsembleServer, Member, Setting } from "../../model/cluster.ts";
 import { chooseClientHost } from "../../model/clients/client-endpoint.ts";
 import { wordsOf } from "../../model/member-settings.ts";
-import type { EnsembleSyntax, WordSyntax } from "../../syntax/syntax.ts";
+import type { EnsembleSyntax, WordSyntax, ValueSyntax } from "../../syntax/syntax.ts";
 import { partOf, type Span } from "../../text/source.ts";
 import { emptySelector, ensembleExternal, unknownName } from "../codes.ts";
 import { keywordSpan, roleSpan } from "../names/declarations.ts";
@@ -27,6 +27,8 @@ import { assignIds, type MemberId } from "./ids.ts";
 import { addMembers } from "./members.ts";
 import { draftRole, rolePlace, type Occupancy, type RoleDraft } from "./roles.ts";
 import { findOption } from "./option-lookup.ts";
+import { syntaxError } from "../../syntax/codes.ts";
+import { misplaced } from "../../syntax/problem.ts";
 
 /** ZooKeeper's default. */
 const defaultClientPort = 2181;
@@ -177,15 +179,27 @@ function otherAddressesIn(setting: Setting | undefined, ports: string): Ensemble
 }
 
 /** Resolves `observers = zk[4..5]`, or a list of such terms, to distinct nodes. */
-function selectObservers(entry: Entry | undefined, { resolver, report, selectors }: RoleContext): Selection {
+function selectObservers(entry: Entry | undefined, context: RoleContext): Selection {
+  const { resolver, report, selectors } = context;
   if (entry === undefined) return emptySelection;
   const { value } = entry;
   const written = value.kind === "list" && value.hasError !== true ? value.items : [value];
-  const terms = written.flatMap((item) =>
-    item.kind === "word" ? item : termsIn(resolver.datum(item, undefined), report),
+  const terms = written.flatMap((item, index) =>
+    item.kind === "word" ? unlessSetting(item, written[index - 1], context) : termsIn(resolver.datum(item, undefined), report),
   );
   const selection = selectors.selectTerms(terms.filter((term) => term !== undefined));
   return { ...selection, isValid: selection.isValid && !terms.includes(undefined) };
+}
+
+/** In `observers = zk4, tickTime = 2s`, the comma makes the next setting a term. Undefined if that was reported. */
+function unlessSetting(term: WordSyntax, previous: ValueSyntax | undefined, { target, report }: RoleContext): WordSyntax | undefined {
+  const key = term.label?.key.text;
+  if (key === undefined || previous === undefined || !rolePlace(target).settings.has(key)) return term;
+  const { source, start } = term.span;
+  const comma = source.text.indexOf(",", previous.span.end);
+  const span = { source, start: comma, end: comma + 1 };
+  const fix = { title: "Remove `,`", edits: [{ span, text: span.end === start ? "  " : " " }] };
+  return report(diagnose(syntaxError, span, misplaced(",", "block"), { fix }));
 }
 
 /** An item is undefined if an error was reported. */

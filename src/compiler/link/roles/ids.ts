@@ -45,7 +45,7 @@ export function assignIds(
   written: ValueSyntax | undefined,
   { report, note, resolver, baseSources }: Pick<LinkContext, "report" | "note" | "resolver" | "baseSources">,
 ): ReadonlyMap<NodeDraft, MemberId> {
-  if (written !== undefined && resolver.dependsOnNode(written))
+  if (written !== undefined && resolver.dependsOnNode(written) && resolver.definition(written).kind !== "map")
     return idsFromLabels(members, written, { report, resolver });
   const ids = written && resolver.datum(written, undefined);
   const selector = syntax.selector?.span ?? head;

@@ -179,6 +179,7 @@ test.each([
   [ensemble("*", "observers = oak, tickTime = 2s"), "unexpected `,`"],
   [`${ensemble()}drop node site != Bern`, "* except site = Bern"],
 ])("%s gets the advice %s", (source, advice) => {
-  const [first] = analyzed(head + source).diagnostics;
+  const [first, second] = analyzed(head + source).diagnostics;
+  expect(second).toBeUndefined();
   expect(first && Object.values(inWords(first)).join(" ")).toContain(advice);
 });

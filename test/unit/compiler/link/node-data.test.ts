@@ -95,7 +95,7 @@ describe("the entries", () => {
       "ansible_become_password",
     );
     const used = analyzed(`${prod}group g = db_password = hunter3`, withA2({ db_password: "hunter2" }));
-    expect(found(used)).toContain("empty-selector cluster.mesos db_password = hunter3");
+    expect(found(used)).toContain("selector-unmatched cluster.mesos db_password = hunter3");
     expect(printText(used.diagnostics)).not.toContain("hunter2");
   });
 
@@ -387,7 +387,7 @@ describe("several changes to nodes from data", () => {
 
   test("a dropped node can't be amended", () => {
     const changes = `${repoint}\ndrop node a1\namend node a1 { cpus = 8 }`;
-    expect(found(staging(changes))).toEqual(["amend-invalid s.mesos a1"]);
+    expect(found(staging(changes))).toEqual(["selector-unmatched s.mesos a1"]);
   });
 
   test("the last `at` applies", () => {

@@ -37,7 +37,7 @@ test.each([
 });
 
 test.each([
-  ["ids|", "- takes a map of server IDs, normally between 1 and 255, such as { m1: 1, m3: 9 }"],
+  ["ids|", "- takes server IDs, normally between 1 and 255, such as { m1: 1, m3: 9 }"],
   ["observers|", "- takes nodes such as zk4, zk[4..5], [zk4, zk5] or site = backup"],
   ["servers|", '- takes a list of addresses with the client port, such as ["zk1:2181", "zk2:2181"]'],
 ])("the type of %s", async (key, expected) => {
