@@ -91,11 +91,13 @@ function unmetNeed(
 }
 
 function* clientFindings(
-  { name, span }: Client,
+  { name, span, hasAt }: Client,
   addresses: readonly Address[],
   needs: readonly Need[],
 ): Generator<Finding> {
   const [first] = addresses;
+  // `selector-unmatched` reports a client whose hosts have left.
+  if (first === undefined && hasAt === true) return;
   if (first === undefined) {
     const at = asExample(newValue({ kind: "client", name }, "at", "10.30.0.0/24"));
     const help = advise`add \`at\` with its addresses or networks, such as \`at ${at}\`; \`at 0.0.0.0/0\` admits every IPv4 address`;

@@ -229,7 +229,8 @@ function findTargets(
     message: history.written.length > 1 ? "changed here" : "declared here",
   }));
   const span = subjectOf(change)?.span ?? headOf(change);
-  if (change.hasError !== true && subjectOf(change)?.hasError !== true) report(diagnose(amendInvalid, span, problem, { related }));
+  if (change.hasError !== true && subjectOf(change)?.hasError !== true)
+    report(diagnose(amendInvalid, span, problem, { related }));
   return [];
 }
 

@@ -79,6 +79,7 @@ function linkClient(syntax: ClientSyntax, totals: AddressTotals, context: Client
     ...(hasError && { hasError }),
     version,
     addresses,
+    hasAt: syntax.addresses.length > 0,
     zk: hasSession ? readSession(header, block, context) : undefined,
     uses: writtenUses(block, context) ?? implied,
   };

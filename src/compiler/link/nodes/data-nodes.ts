@@ -12,7 +12,13 @@ import { failureDomains } from "../../model/failure-domains.ts";
 import type { NodeSyntax, SettingSyntax, ValueSyntax } from "../../syntax/syntax.ts";
 import { cover } from "../../text/source.ts";
 import { keyOf, mergeBlocks } from "../amend/merge.ts";
-import { createChangeMatcher, expandNodePattern, type DeclarationChanges, type MatchedChanges, type DroppedNodes } from "../amend/node-changes.ts";
+import {
+  createChangeMatcher,
+  expandNodePattern,
+  type DeclarationChanges,
+  type MatchedChanges,
+  type DroppedNodes,
+} from "../amend/node-changes.ts";
 import { unknownSetting } from "../codes.ts";
 import { isGlob } from "../names/glob.ts";
 import type { Block } from "../values/blocks.ts";

@@ -13,7 +13,9 @@ export function findDropSelectors(
   files: readonly FileSyntax[],
   groups: { has(name: string): boolean },
 ): readonly SelectorSyntax[] {
-  return files.flatMap(({ declarations }) => declarations.flatMap((each) => dropSelectorOf(each, groups) ?? []));
+  return files.flatMap(({ declarations }) =>
+    declarations.flatMap((each) => (each.hasError === true ? [] : (dropSelectorOf(each, groups) ?? []))),
+  );
 }
 
 /** `selectors` are those of the trial. */

@@ -185,14 +185,20 @@ function selectObservers(entry: Entry | undefined, context: RoleContext): Select
   const { value } = entry;
   const written = value.kind === "list" && value.hasError !== true ? value.items : [value];
   const terms = written.flatMap((item, index) =>
-    item.kind === "word" ? unlessSetting(item, written[index - 1], context) : termsIn(resolver.datum(item, undefined), report),
+    item.kind === "word"
+      ? unlessSetting(item, written[index - 1], context)
+      : termsIn(resolver.datum(item, undefined), report),
   );
   const selection = selectors.selectTerms(terms.filter((term) => term !== undefined));
   return { ...selection, isValid: selection.isValid && !terms.includes(undefined) };
 }
 
 /** In `observers = zk4, tickTime = 2s`, the comma makes the next setting a term. Undefined if that was reported. */
-function unlessSetting(term: WordSyntax, previous: ValueSyntax | undefined, { target, report }: RoleContext): WordSyntax | undefined {
+function unlessSetting(
+  term: WordSyntax,
+  previous: ValueSyntax | undefined,
+  { target, report }: RoleContext,
+): WordSyntax | undefined {
   const key = term.label?.key.text;
   if (key === undefined || previous === undefined || !rolePlace(target).settings.has(key)) return term;
   const { source, start } = term.span;

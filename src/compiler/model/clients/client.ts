@@ -14,6 +14,8 @@ export interface Client {
   readonly version: Written<string> | undefined;
   /** With patterns expanded. Empty without `at`. */
   readonly addresses: readonly ClientAddress[];
+  /** With `at`, the addresses are still empty if its terms match no node. */
+  readonly hasAt?: boolean;
   /** Undefined if the client opens no ZooKeeper session. */
   readonly zk: ClientSession | undefined;
   /** Everything that the client connects to, apart from its session. */

@@ -15,9 +15,12 @@ export function memoizeFiles<T extends object>(make: (files: NodeFiles) => T): (
   let known: readonly { readonly value: T; readonly reads: readonly RecordedRead[]; readonly state: ReadState }[] = [];
   return memoize((files) => {
     const readState = readStates.get(files);
-    if (readState === undefined) return make(files);
+    // Equal embedded files are still at different places in their sources.
+    if (readState === undefined || readState.store.embedded !== undefined) return make(files);
     const { store } = readState;
-    let match = known.find(({ reads }) => reads.every(({ method, path, result }) => store[method](path) === result));
+    let match = known.find(({ reads }) =>
+      reads.every(({ method, path, result }) => isSame(store[method](path), result)),
+    );
     if (match === undefined) {
       const reads: RecordedRead[] = [];
       const recorded = createNodeFiles(recording(store, reads));
@@ -30,6 +33,12 @@ export function memoizeFiles<T extends object>(make: (files: NodeFiles) => T): (
     for (const [path, what] of state.strayCharacters) readState.strayCharacters.set(path, what);
     return value;
   });
+}
+
+/** Each store has its own listings of directories. */
+function isSame(left: unknown, right: unknown): boolean {
+  if (!(left instanceof Map && right instanceof Map)) return left === right;
+  return left.size === right.size && left.entries().every(([name, kind]) => right.get(name) === kind);
 }
 
 /** Wraps a store to record every read and its result. */

@@ -15,6 +15,7 @@ const maskedWord = String.raw`${masked}([\da-f]*)x`;
 const unknown = Secret.missing("value in the snapshot");
 
 export function withPlaceholders(content: string): string {
+  if (!content.includes("(secret") && !content.includes("(certificate)")) return content;
   const replaced = content.replaceAll(
     /(:\/\/)?\((?:secret ?([^)]*)|certificate)\)(@)?/g,
     (_, start = "", names = "", end = "") => {

@@ -22,7 +22,7 @@ import type { Datum } from "../../../compiler/catalog/datum.ts";
 import { maskPasswords } from "../../../support/plain-passwords.ts";
 import { syntaxAt, visit } from "../../../compiler/syntax/walk.ts";
 import { firstOfEach } from "../../../support/group-by.ts";
-import { suggestLabelKeys } from "./labels.ts";
+import { suggestLabelKeys, selectableNodes } from "./labels.ts";
 
 /** In larger clusters only patterns are suggested, not single nodes. */
 const maxNodes = 200;
@@ -30,6 +30,7 @@ const maxNodes = 200;
 /** Omits the nodes that are already selected. An override can select only the nodes of the block around it. */
 export function suggestSelector(position: FilePosition, { declaration, narrowing, word }: Cursor): Suggestions {
   const { analysis, file, offset } = position;
+  if (declaration?.kind === "node") return suggestLabelKeys(selectableNodes(analysis, declaration), () => true);
   const before = file.span.source.text.slice(0, word.start);
   // An incomplete selector ends before the comma or the `except` that precedes the cursor.
   const end = before.trimEnd().replace(/\s*(?:,|\bexcept)$/, "").length;

@@ -10,6 +10,10 @@ import type { Cursor } from "../cursor.ts";
 import { nodeValue } from "../evaluate.ts";
 import type { FilePosition } from "../session.ts";
 import { shownLabel } from "../labels.ts";
+import { type Analysis } from "../../../compiler/analysis.ts";
+import { type DeclarationSyntax } from "../../../compiler/syntax/syntax.ts";
+import { firstOfEach } from "../../../support/group-by.ts";
+import { selectedNodes } from "../name-at.ts";
 
 /** A label with more values, such as `instance_id`, identifies hosts, and isn't meant for selectors. */
 const maxValues = 500;
@@ -40,8 +44,17 @@ export function suggestLabelKeys(nodes: readonly Node[], accepts: (nodes: readon
 }
 
 /** An override can select only the nodes of the block around it. */
-export function candidateNodes(position: FilePosition, { narrowing }: Cursor): readonly Node[] {
-  return narrowing === undefined ? (position.analysis.cluster?.nodes ?? []) : scopeAt(position).nodes;
+export function candidateNodes(position: FilePosition, { narrowing, declaration }: Cursor): readonly Node[] {
+  return narrowing === undefined ? selectableNodes(position.analysis, declaration) : scopeAt(position).nodes;
+}
+
+/** In `drop node`, these include the nodes that it drops so far. */
+export function selectableNodes(analysis: Analysis, declaration: DeclarationSyntax | undefined): readonly Node[] {
+  const terms = declaration?.kind === "node" ? (declaration.selector?.terms ?? []) : [];
+  const nodes = analysis.cluster?.nodes ?? [];
+  return terms.length === 0
+    ? nodes
+    : firstOfEach([...nodes, ...terms.flatMap((term) => selectedNodes(analysis, term))], ({ name }) => name);
 }
 
 /** `write` turns a value into the text to insert. */

@@ -173,7 +173,7 @@ describe("`drop node`", () => {
 });
 
 test.each([
-  ["ensemble main where groups = zk", "expected `on`, found `where`"],
+  [ensemble().replace(" on ", " where "), "expected `on`, found `where`"],
   [ensemble("zoo_id > 6"), "compares a label only with `=`"],
   [ensemble("*", 'dataDir = "/data/${site}"'), "${node.site}"],
   [ensemble("*", "observers = oak, tickTime = 2s"), "unexpected `,`"],
@@ -182,4 +182,11 @@ test.each([
   const [first, second] = analyzed(head + source).diagnostics;
   expect(second).toBeUndefined();
   expect(first && Object.values(inWords(first)).join(" ")).toContain(advice);
+});
+
+test("a client whose hosts have left gets a warning, and the firewall admits nobody for it", () => {
+  const source = `${head.replace("}", " firewall = nftables }")}${ensemble()}client kafka at groups = kafka { zk = main/kafka }`;
+  const analysis = analyzed(source);
+  expect(codesOf(analysis)).toEqual(["warning[selector-unmatched]"]);
+  expect(analysis.cluster?.clients[0]?.addresses).toEqual([]);
 });

@@ -65,7 +65,7 @@ test.each([
   [["10.0.0.7", null, "10.0.0.9"], "json-invalid h.json null"],
   [[], 'address-count cluster.mesos json("h.json")'],
   [{ ...map, zk2: "10.0.0.500" }, 'wrong-type h.json "10.0.0.500"'],
-  [{ ...map, zk2: "${cluster.name}" }, expect.stringMatching(/^(?:wrong-type|pattern-malformed) h.json/)],
+  [{ ...map, zk2: "${cluster.name}" }, expect.stringMatching(/^json-invalid h.json/)],
   [{ ...map, zk2: { ip: "10.0.0.5" } }, "wrong-type h.json {"],
   [{ ...map, zk2: null }, 'address-unmapped cluster.mesos json("h.json")'],
   [{ ...map, zk4: "10.0.0.4" }, 'unused-declaration h.json "zk4"'],

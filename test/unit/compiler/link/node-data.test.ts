@@ -314,8 +314,8 @@ describe("an amendment", () => {
     );
   });
 
-  test.each(["drop node a3", "amend node a[2..3] { pool = s }", "drop node b*"])("needs its nodes: %s", (change) => {
-    expect(found(staging(`${repoint}\n${change}`))).toEqual([`amend-invalid s.mesos ${change.split(" ")[2]}`]);
+  test.each(["drop node a02", "amend node a[2..3] { pool = s }"])("warns about a missing node: %s", (change) => {
+    expect(found(staging(`${repoint}\n${change}`))).toEqual([`selector-unmatched s.mesos ${change.split(" ")[2]}`]);
   });
 
   test("isn't needed for a node that the base drops from its own file", () => {

@@ -40,7 +40,7 @@ function only(parts: string, reason: string): Construct {
 }
 
 const constructs: Readonly<Record<string, Construct>> = {
-  file: only("declaration amendment", "it only lists other rules"),
+  file: only("declaration nodeRemoval amendment", "it only lists other rules"),
   declaration: only(
     "include let cluster group node ensemble masters agents framework client",
     "it only lists other rules",
@@ -71,6 +71,14 @@ const constructs: Readonly<Record<string, Construct>> = {
       ["a1:resources/cpus", "8", "cpus = |8"],
     ],
   },
+  nodeRemoval: {
+    parts: "drop node selector",
+    completion: "dropped nodes have no labels to suggest; node-data.test.ts has the examples",
+    hover: [["drop node st|ate = retired", "old"]],
+    definition: [["drop node st|ate = retired", "state = |retired }"]],
+    rename: [["{ st|ate = retired }", "phase", "drop node phase = retired", "{ phase = retired }"]],
+    why: "it removes nodes, and has no value",
+  },
   include: {
     parts: "include STRING",
     completion: [['include "|prod', "prod.mesos"]],
@@ -97,7 +105,7 @@ const constructs: Readonly<Record<string, Construct>> = {
       ["ssh { |user", "jump"],
     ],
     hover: [
-      ["cluster pr|od", "8 nodes"],
+      ["cluster pr|od", "9 nodes"],
       ["ssh { us|er", "logs in"],
       ["fire|wall", "Who may connect"],
     ],

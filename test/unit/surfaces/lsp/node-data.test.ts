@@ -49,6 +49,18 @@ async function labelsAt(marked: string): Promise<readonly string[]> {
   return (await offeredAt(session, text, offset)).map(({ label }) => label);
 }
 
+test.each([
+  [`${head.replace(/ from.*\n/, " |")}`, "from"],
+  [`${base}|`, "drop"],
+  [`${base}amend |`, "node"],
+  [`${base}amend node |`, "a2"],
+  [`${base}drop node |`, "rack"],
+  [`${base}drop node * |`, "except"],
+  [`${base}drop node * except |`, "role"],
+  [`${base}drop node * except ro|`, "role"],
+  [`${base}drop node rack = |`, "r2"],
+])("%j completes with %s", async (marked, label) => expect(await labelsAt(marked)).toContain(label));
+
 const places = [
   "agents on TERM",
   "agents on TERM\ngroup later = a1",

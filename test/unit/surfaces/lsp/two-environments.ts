@@ -12,6 +12,7 @@ node m[1..3] at 10.0.0.[1..3] { rack = r1  row = 7 }
 node a[1..3] at 10.0.1.[1..3] { shelf = s1  tags = [ssd, gpu] }
 node spare[1..2] at $spares
 let spares = { spare1: 10.0.2.1, spare2: 10.0.2.2 }
+node old at 10.0.3.1 { state = retired }
 group workers = a* except a3
 group first = m1
 ensemble main on m[1..3] {
@@ -33,7 +34,7 @@ agents big on workers, a3 {
   executor_environment_variables = { LANG: "C" }
   on shelf = s1 { gc_delay = 3days }
 }
-agents extra on spare*
+agents extra on spare*, state = retired
 framework marathon as batch on m[1..2] { mesos_user = root }
 framework mesos-dns on m3 { resolvers = [10.0.0.53] }
 client solr at 10.9.0.0/24 { user = solr  version = 9.0.0 }
@@ -47,6 +48,7 @@ amend let data = "/mnt"
 amend node m[1..3] at 10.1.0.[1..3] { rack = r2  drop row }
 amend node a[1..4] at json("hosts.json#/agents") { shelf = s2 }
 drop node spare*
+drop node state = retired
 drop agents extra
 drop group first
 amend ensemble main {

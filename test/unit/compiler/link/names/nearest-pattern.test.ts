@@ -29,4 +29,6 @@ testFixes("unknown-name", {
   "in `observers`": [`${start}zk* { observers = zk[4..5] }`, `${start}zk* { observers = zk[04..05] }`],
 });
 
-testFixes("empty-selector", { "a glob in an override": [`${start}zk* { on ZK* { } }`, `${start}zk* { on zk* { } }`] });
+testFixes("selector-unmatched", {
+  "a glob in an override": [`${start}zk* { on ZK* { } }`, `${start}zk* { on zk* { } }`],
+});
