@@ -439,9 +439,11 @@ messages:
   - text: Snapshot directory has log files
     since: 3.4.12
     absentIn: [3.5.0, 3.5.1, 3.5.2, 3.5.3]
-    cause: "`dataLogDir` has changed, but the transaction logs are still in `dataDir`"
+    cause: >-
+      `dataLogDir` has changed, but the transaction logs are still in `dataDir`, or both paths lead to the same directory,
+      as they do if one volume is mounted twice
     help: >-
-      Move `version-2/log.*` from `dataDir` to `version-2` in `dataLogDir`, and start the server. `mesosc apply` does this
+      If it is one directory, set `dataLogDir` to the path of `dataDir`. Otherwise, move `version-2/log.*` from `dataDir` to `version-2` in `dataLogDir`, and start the server. `mesosc apply` does this
       automatically
 
   - text: No snapshot found, but there are log entries …
@@ -1336,8 +1338,18 @@ messages:
     help: Remove the option, which Java 8 doesn't need
 
   - text: Cannot invoke "jdk.internal.platform.CgroupInfo.getMountPoint()" because "anyController" is null
-    cause: this Java build can't read the cgroups (v2) of a newer kernel or Docker version, and fails when JMX starts
-    help: Use a newer Java build or a newer image, or add `-XX:-UseContainerSupport` to the JVM options
+    cause: &unreadable-cgroups this Java build can't read the cgroups (v2) of a newer kernel or Docker version, and fails when JMX starts
+    help: &newer-java Use a newer Java build or a newer image, or add `-XX:-UseContainerSupport` to the JVM options
+
+  - text: jdk.internal.platform.cgroupv2.CgroupV2Subsystem.getInstance
+    cause: *unreadable-cgroups
+    help: *newer-java
+
+  - text: "manifest for bitnami/zookeeper:… not found"
+    cause: Docker Hub no longer has the tags of Bitnami's image
+    help: >-
+      Use the official image `zookeeper`, and run `mesosc check` on your files, because its variables and directories
+      differ. `bitnamilegacy/zookeeper` has the old tags, but gets no updates
 
   - text: "SLF4J: No SLF4J providers were found."
     since: 3.8.5

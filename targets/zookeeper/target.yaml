@@ -215,6 +215,7 @@ releases:
   - 3.8.5
   - 3.8.6
   - 3.8.7
+  - 3.8.8
   - 3.9.0
   - 3.9.1
   - 3.9.2
@@ -851,13 +852,15 @@ rollout:
         - >-
           apache/zookeeper@release-3.9.4: zookeeper-server/src/main/java/org/apache/zookeeper/server/ZKDatabase.java
           (`addCommittedProposal`; ZOOKEEPER-4925)
-    - after: [release]
+    - &multi-read-limits
+      after: [release]
       since: 3.9.7
       text: >-
         raise `multiRead.maxOps` or `multiRead.maxResponseBytes` if a client reads more than 1,000 znodes or 64 MB in one
         multi-read request: servers reject larger requests
       sources:
         - https://lists.apache.org/thread.html/gj2vxwx8myq31js6tvb7bgls4nnxohj7 (CVE-2026-100302)
+    - { <<: *multi-read-limits, since: 3.8.8, until: 3.8.99 }
     - after: [release]
       since: 3.10.0
       when: [*prometheus-provider]

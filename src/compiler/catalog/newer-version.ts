@@ -7,7 +7,7 @@ interface Versioned {
 }
 
 /**
- * The known version whose data applies to `text`: that version itself, the newest of its series (3.8.7 for 3.8.9), or the
+ * The known version whose data applies to `text`: that version itself, the newest of its series (3.8.8 for 3.8.9), or the
  * newest of all. Undefined for a gap between known versions, and for anything that isn't numbered like them.
  */
 export function knownVersion({ releases }: Versioned, text: string): Version | undefined {

@@ -1050,7 +1050,7 @@ The assumption usually holds for a patch release. mesosc can't report options th
 For a newer operating system, mesosc assumes the init system, cgroups version and packages of the newest known version of the distribution. If its ZooKeeper package is newer, set that version in \`versions\`.`,
   bad: `
 cluster c { versions { zookeeper = 3.8.40 } }
-                                   ^^^^^^ treated like zookeeper 3.8.7
+                                   ^^^^^^ treated like zookeeper 3.8.8
 ensemble main on m[1..3] { packaging = tarball }`,
   good: ["3.8.40", "3.8.4"],
   ...fromWords,

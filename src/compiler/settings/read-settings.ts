@@ -39,6 +39,15 @@ export function readSettings(source: Source, codes: Codes): Settings {
   let patterns = 0;
   for (const [index, glob] of entriesOf(json, "exclude")) {
     if (typeof glob !== "string" || glob === "") continue;
+    if (/(?<![?*+@!\\])\([^()|]*\|/.test(glob)) {
+      const words = {
+        problem: "`(a|b)` matches only a name with these characters",
+        label: "not a group",
+        help: "write `{a,b}`",
+      };
+      diagnostics.push(diagnose(settingsInvalid, spanAt(json, ["exclude", Number(index)]), words));
+      continue;
+    }
     const limit = exceededGlobLimit(glob);
     patterns += limit === undefined ? expandExclude(glob).length : 0;
     if (patterns > maxExcludePatterns) {

@@ -21,6 +21,14 @@ export function addOption(
 ): void {
   if (raw?.includes(unknownMarker) === true) return addUnknown(daemon, name, file, traced);
   if (hasOmittedKey(raw)) return addOmittedValue(daemon, name, file);
+  // mesosc needs the servers of a ZooKeeper URL, so it can't pass on a reference to a file that it lacks.
+  const isUrl = ["zk", "master"].includes(daemon.layoutMatch.target.options.get(name)?.type ?? "");
+  if (
+    isUrl &&
+    raw?.startsWith("file:///") === true &&
+    daemon.files.resolve(raw.trim().slice("file://".length)) === undefined
+  )
+    return addUnknown(daemon, name, file, traced, `refers to ${raw.trim()}, which is not among the files`);
   daemon.names.add(name);
   const text = trimmed(daemon, name, raw);
   // A default path to one of the daemon's own files isn't a cluster setting.

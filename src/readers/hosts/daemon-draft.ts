@@ -106,13 +106,12 @@ export function addUnknown(
   name: string,
   file: string,
   traced?: TracedSetting,
+  reason = "depends on the output of a command, or on a variable that no file sets",
 ): void {
   names.add(name);
   if (target.stateDirectories.includes(name))
     options.set(name, { text: unknownDirectory, content: undefined, file, traced });
-  importIssues.push(
-    unknownValue(target, name, file, "depends on the output of a command, or on a variable that no file sets"),
-  );
+  importIssues.push(unknownValue(target, name, file, reason));
 }
 
 /** Marks a value as secret if it comes from a file that only its owner can read. */

@@ -47,6 +47,10 @@ export function existingFilesOf(origin: Origin, imported: Imported): ExistingFil
     },
     image: imageOf(first),
     shows: (fact) => shows(fact, first, imported),
+    isInVolume: (path) =>
+      (host.container ?? host.compose)?.spec?.mounts?.some(
+        ({ kind, target }) => kind !== "host-path" && `${path}/`.startsWith(target.text.replace(/\/?$/, "/")),
+      ) === true,
     sets: (key) => (typeof key === "string" ? writerOf(key) : placeOfSetting(first, key)) !== undefined,
     allHave: (option) => checkedDaemons.every((each) => each.daemon.options.has(option)),
     name: (key) => (typeof key === "string" ? nameOfOption(subjectFor(key), key) : nameInSection(key)),
@@ -86,7 +90,7 @@ function shows(fact: Fact, { daemon, host }: CheckedDaemon, imported: Imported):
       return imported.cluster.roles.some(({ members }) =>
         members.some((member) => {
           const other = imported.checkedDaemonOf(member)?.host;
-          return other?.path !== host.path || other.container?.spec?.network?.mode !== "host";
+          return other?.path !== host.path || (other.container ?? other.compose)?.spec?.network?.mode !== "host";
         }),
       );
     case "JVM options":

@@ -5,6 +5,7 @@ import { sortDiagnostics } from "../../compiler/diagnostics/sort.ts";
 import { spanText, type Span } from "../../compiler/text/source.ts";
 import { firstOfEach, groupBy, type Group } from "../../support/group-by.ts";
 import { addressNotLocal, connectionStringWrong, dataNotPersisted, endpointUnavailable } from "./codes.ts";
+import type { LintProblem } from "./finding.ts";
 
 /** `allow` comments and severities must be applied first, because they can differ between clusters. */
 export function mergeRepeated(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
@@ -26,8 +27,14 @@ const namingService: ReadonlySet<string> = new Set(
 /** Also equal for `kafka1` and `kafka2`, if both connect to `zk:2182`. */
 function identifyCause(diagnostic: Diagnostic): string {
   const { code, severity, label, help } = describe(diagnostic);
+  const mistake = mistakeOf(diagnostic);
+  if (mistake !== undefined) return JSON.stringify([code, severity, mistake]);
   if (!namingService.has(code)) return identifyMistake(diagnostic);
   return JSON.stringify([code, severity, spanText(diagnostic.span), label, help]);
+}
+
+function mistakeOf({ data }: Diagnostic): string | undefined {
+  return (data as LintProblem | null)?.mistake;
 }
 
 function merge(group: Group<Diagnostic>): Diagnostic {
@@ -43,7 +50,9 @@ function merge(group: Group<Diagnostic>): Diagnostic {
 function mergeFixes(group: Group<Diagnostic>): Fix | undefined {
   const [{ fix }] = group;
   if (fix === undefined) return undefined;
-  const edits = group.flatMap((each) => (each.fix?.title === fix.title ? each.fix.edits : []));
+  const isSameFix = (each: Diagnostic): boolean =>
+    each.fix?.title === fix.title || (mistakeOf(each) !== undefined && each.fix?.safe === fix.safe);
+  const edits = group.filter(isSameFix).flatMap((each) => each.fix?.edits ?? []);
   return { ...fix, edits: firstOfEach(edits, ({ span }) => placeOf(span)) };
 }
 

@@ -89,5 +89,7 @@ const commonWord =
 
 /** Punctuation, ports, addresses, paths and references. */
 function isOrdinary(value: string): boolean {
-  return /^(?:[-#:\\>]|\d+(?:[.:]\d+)+)$/.test(value) || commonWord.test(value) || harmless.test(value);
+  return (
+    /^(?:[-#:\\>]|\d+(?:[.:]\d+)+|[\w.-]+:2888:3888)$/.test(value) || commonWord.test(value) || harmless.test(value)
+  );
 }

@@ -50,15 +50,16 @@ function* unreadServices(checkedDaemon: CheckedDaemon): Iterable<Diagnostic> {
   }
 }
 
-/** Only a notice, because a host that has the image already, or a mirror, still starts it. */
+/** Not an error, because a host that has the image already, or a mirror, still starts it. */
 function* checkMovedImage(checkedDaemon: CheckedDaemon): Iterable<Diagnostic> {
+  const { target } = checkedDaemon.daemon;
   const { names = [], moved } = imageOf(checkedDaemon.daemon) ?? {};
   const { registry, name, tag } = parseImage(checkedDaemon.host.container?.spec?.image ?? "");
   if (moved === undefined || registry !== undefined || name !== names[0]) return;
   yield finding(versionEndOfLife, locateDaemon(checkedDaemon), {
     message: `Docker Hub no longer has the tags of \`${name}\`, so a new host can't pull this image`,
     label: "moved",
-    help: `use \`${moved.to}${tag === undefined ? "" : `:${tag}`}\`, which gets no updates, or switch to another image`,
-    severity: "information",
+    help: `use the official image \`zookeeper:${target.lifecycle?.recommendedSeries ?? "latest"}\`, and check again, because its variables and directories differ; or use \`${moved.to}${tag === undefined ? "" : `:${tag}`}\`, which gets no updates`,
+    severity: "warning",
   });
 }

@@ -50,6 +50,11 @@ export function readByType(text: string, option: Option, target: DaemonTarget): 
       return isProperty ? readJavaDouble(text) : undefined;
     case "resources":
       return text.search(sizeWithUnit) < 0 ? undefined : reject("megabytes without a unit");
+    case "master":
+    case "zk":
+      // A cluster file would take this for the name of an ensemble. Frameworks accept `local`.
+      if (!/^[a-z\d][a-z\d.-]*$/.test(text) || text === "local") return undefined;
+      return reject(`${option.type === "master" ? "`host:port`, or " : ""}a URL such as \`zk://host:2181/mesos\``);
     case "host":
       return isProperty ? readJavaHost(text) : undefined;
     default:

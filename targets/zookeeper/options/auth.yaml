@@ -543,7 +543,7 @@ options:
             apache/zookeeper:
             zookeeper-server/src/main/java/org/apache/zookeeper/server/quorum/auth/SaslQuorumAuthServer.java
       - until: 3.9.3
-        absentIn: [3.8.5, 3.8.6, 3.8.7]
+        absentIn: [3.8.5, 3.8.6, 3.8.7, 3.8.8]
         text: >-
           Assign observers higher IDs than the voters. Before 3.8.5 and 3.9.4, an observer with a lower ID can't join
           (ZOOKEEPER-4886).

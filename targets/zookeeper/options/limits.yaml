@@ -130,7 +130,7 @@ options:
     documentedAs: connectionMaxTokens
     notes:
       - until: 3.9.3
-        absentIn: [3.8.5, 3.8.6, 3.8.7]
+        absentIn: [3.8.5, 3.8.6, 3.8.7, 3.8.8]
         text: >-
           After a period without new connections, the server rejects all connections. This takes 25 days at a refill
           rate of one token per millisecond, and 36 minutes at 1000 (ZOOKEEPER-4933).
@@ -304,7 +304,8 @@ options:
     type: integer
     zero: means no limit
     minusOne: means no limit
-    since: 3.9.7
+    since: 3.8.8
+    absentIn: [3.9.0, 3.9.1, 3.9.2, 3.9.3, 3.9.4, 3.9.5, 3.9.6]
     default:
       - { value: 1000 }
 
@@ -315,7 +316,8 @@ options:
     storedAs: int64
     zero: means no limit
     minusOne: means no limit
-    since: 3.9.7
+    since: 3.8.8
+    absentIn: [3.9.0, 3.9.1, 3.9.2, 3.9.3, 3.9.4, 3.9.5, 3.9.6]
     default:
       - { value: 67108864 }
 

@@ -3,7 +3,7 @@ definitions:
   - &quorum-sasl-required { option: quorum.auth.serverRequireSasl, is: "true" }
   - &ignored-in-fips-mode
     until: 3.9.5 # CVE-2026-59969
-    absentIn: [3.8.7]
+    absentIn: [3.8.7, 3.8.8]
     when:
       - { is: ["true"] }
       - { option: fips-mode, is: "true" }
@@ -339,7 +339,7 @@ options:
       authorities: ssl.quorum.trustStore.location
       verified:
         - { option: ssl.quorum.hostnameVerification, is: "true" }
-        - { option: fips-mode, is: "false", until: 3.9.5, absentIn: [3.8.7] }
+        - { option: fips-mode, is: "false", until: 3.9.5, absentIn: [3.8.7, 3.8.8] }
       verifiedByIp: # Observed with 3.9.6: certificates with only the servers' DNS names form no quorum.
         since: 3.9.6
         when:
@@ -569,7 +569,7 @@ options:
           makes servers accept only certificates from public CAs: set `ssl.quorum.trustStore.location` to use your own
           CA
     notes:
-      - until: 3.8.7
+      - until: 3.8.8
         text: >-
           Servers verify each other's hostnames. If nodes are declared with IP addresses, include these addresses in the
           certificates, or set ssl.quorum.hostnameVerification to false.

@@ -126,7 +126,7 @@ options:
       - { since: 3.9.0, value: true, with: [secureClientPort, sslQuorum, java.security.auth.login.config] }
     notes:
       - until: 3.9.5
-        absentIn: [3.8.7]
+        absentIn: [3.8.7, 3.8.8]
         text: If true, servers don't verify each other's hostnames.
         sources:
           - >-
@@ -196,7 +196,7 @@ options:
           - https://zookeeper.apache.org/doc/r3.8.4/zookeeperAdmin.html#Client-Server+TLS
     requires:
       - { option: serverCnxnFactory, has: org.apache.zookeeper.server.NettyServerCnxnFactory }
-      - until: 3.8.7
+      - until: 3.8.8
         option: ssl.keyStore.location
         unless: { option: ssl.context.supplier.class }
       - since: 3.9.0
@@ -252,7 +252,7 @@ options:
     default:
       - { value: false }
     ineffective:
-      - until: 3.8.7
+      - until: 3.8.8
         why: the server doesn't verify client hostnames
         sources:
           - >-

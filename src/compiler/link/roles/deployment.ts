@@ -1,7 +1,7 @@
 // Resolves a service's version, packaging, init system, user and prefix, which can be set at every cascade level.
 //
 // The levels are the cluster, a node, the role and its `on` blocks, of which the innermost wins (cascade.ts). With
-// `packaging = tarball  version = 3.8.99`, the `release` is 3.8.99, which is installed, and the `version` is 3.8.7, whose
+// `packaging = tarball  version = 3.8.99`, the `release` is 3.8.99, which is installed, and the `version` is 3.8.8, whose
 // data applies.
 import { notInEnum, wrongType } from "../../catalog/codes.ts";
 import { rejectValue } from "../../catalog/types/text.ts";

@@ -116,7 +116,7 @@ interface Versions {
 
 /**
  * If the deployed version is unknown, it is assumed to be unchanged. A version that is newer than mesosc's data counts as the
- * known one before it, such as 3.8.7 for 3.8.9.
+ * known one before it, such as 3.8.8 for 3.8.9.
  */
 function versionsOf(change: PlannedChange): Versions {
   const after = versionOf(change);

@@ -78,6 +78,8 @@ export interface ContainerNetwork {
   readonly networks?: readonly string[] | undefined;
   /** Whether a name that no container of the project has can resolve, as on an external network. */
   readonly resolvesExternalNames: boolean;
+  /** The Kubernetes Services that select the pod. */
+  readonly services?: readonly string[];
 }
 
 export function runInShell(words: readonly Traced[]): HealthCheck {

@@ -4,11 +4,14 @@ import type { ServiceDefinition } from "../../hosts/init/service-definition.ts";
 import { unknownDirectory, unknownValue } from "../../hosts/unknown-values.ts";
 import type { ImportedDaemon } from "../nodes/imported-node.ts";
 import { rewriteForKnownImage, seemsToRunDaemon } from "./recognized-service.ts";
-import { type VirtualStore } from "./virtual-store.ts";
+import type { VirtualStore } from "./virtual-store.ts";
 import { nodeNameOf, readHost, type HostReader, type InferredHost, type UnreadService } from "./read-host.ts";
 import { indexByName } from "../../hosts/syntax/traced.ts";
 import { makesDefaultsUnknown, type Uncertainty } from "../../hosts/containers/uncertainty.ts";
 import { isServerKey } from "../../../compiler/record/server-line.ts";
+import { findOwnBuild } from "./builds.ts";
+import { folderOf } from "./paths.ts";
+import { memoizeText } from "../../../support/memoize.ts";
 
 interface ProjectFiles {
   /** Creates a store that has read no file yet. */
@@ -27,10 +30,11 @@ export function readServiceHosts(
   const hosts: InferredHost[] = [];
   const unreadServices: UnreadService[] = [];
   const containers = services.flatMap(({ compose }) => compose?.spec ?? []);
+  const ownBuildOf = memoizeText((image) => findOwnBuild(image, folderOf(path), reader.files));
   for (const declared of services) {
     const { name = "", hosts: addresses = [] } = declared.compose ?? {};
     const store = createStore();
-    const recognized = rewriteForKnownImage(declared, createNodeFiles(store).untracked(), reader);
+    const recognized = rewriteForKnownImage(declared, createNodeFiles(store).untracked(), reader, ownBuildOf);
     const startScripts = [...store.used].filter((each) => each.endsWith(".sh"));
     const { node, paths } = readHost(path, createStore(), reader, [recognized?.service ?? declared]);
     if (node.daemons.length === 0) {

@@ -32,6 +32,7 @@ export function rewriteForKnownImage(
   declared: ServiceDefinition,
   files: NodeFiles,
   reader: HostReader,
+  ownBuildOf: (image: string) => readonly Uncertainty[],
 ): RecognizedService | undefined {
   const { targets, stated } = reader;
   const [words = []] = declared.commands;
@@ -56,7 +57,7 @@ export function rewriteForKnownImage(
     reason: `the image is only assumed to work like ${isKnown ? parseImage(image).name : image}`,
   };
   const uncertainties = [
-    ...(isKnown && !mayBeOwnBuild(container, imageFacts) ? [] : [assumedImage]),
+    ...(isKnown && !mayBeOwnBuild(container, imageFacts) ? ownBuildOf(container.image) : [assumedImage]),
     ...(replacesScript ? findScriptUncertainties(container, imageFacts, files, mountsConfiguration) : []),
     ...findServiceUncertainties(declared, container, files),
     ...findUnreadConfiguration(imageFacts, container, files),

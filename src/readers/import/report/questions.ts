@@ -66,7 +66,7 @@ function* askAboutMissingRoles({ nodes, roles, external, hostName }: ImportedClu
   const hasEnsemble = external.length > 0 || roles.some(({ kind }) => kind === "ensemble");
   if (needsZooKeeper && !hasEnsemble) {
     yield {
-      text: "Which ZooKeeper servers do the masters use? Their configuration lists none.",
+      text: "Which ZooKeeper servers do the masters use? The files show none.",
       help: 'If there are any, add `ensemble main { servers = ["HOST:2181"] }`, and remove any `zk = unset`.',
     };
   }

@@ -105,7 +105,7 @@ function findAddressMistake(address: ResolvedAddress, context: StringContext): M
   if (!isReachable(name) || name === "host.docker.internal") return findHostAddressMistake(address, context);
   // On the host's network, the names are those of the host.
   if (network.mode === "host") return undefined;
-  if (servers === undefined) return findUnknownHostMistake(address, context);
+  if (servers === undefined) return findWorkloadName(address, context) ?? findUnknownHostMistake(address, context);
   return findNetworkMistake(address, context) ?? findPortMistake(address, context);
 }
 
@@ -189,6 +189,24 @@ function findHostAddressMistake(address: ResolvedAddress, { client, project }: S
     label: "wrong port",
     help: `write ${host.text}:${published}`,
     replacement: `${host.text}:${published}`,
+  };
+}
+
+/** Another manifest could define a Service of any name, but not likely a second one for a workload that has its own. */
+function findWorkloadName({ host, name }: ResolvedAddress, { client, project }: StringContext): Mistake | undefined {
+  const workload = name.replace(/\.[\w-]+\.svc\b.*/, "");
+  const server = project.servers.find(
+    ({ host: { podContainer } }) => podContainer?.workload.resource.name === workload,
+  );
+  const [service] = server?.spec.network?.services ?? [];
+  if (service === undefined) return undefined;
+  const replacement = service + name.slice(workload.length);
+  return {
+    at: host,
+    message: `${client.name} connects to ${host.text}, but that is the name of a workload, which only its Service makes resolvable`,
+    label: didYouMean(replacement, undefined),
+    help: "write the name of the Service",
+    replacement,
   };
 }
 

@@ -21,6 +21,7 @@ import { imageOf } from "../variables.ts";
 import { isOwnHost, locateOrDaemon, type ContainerizedServer } from "./context.ts";
 import type { ContainerProject } from "./project.ts";
 import { certaintyOf } from "../certainty.ts";
+import { adviseOnOtherLayout } from "../image/other-images.ts";
 
 interface DataDirectory {
   readonly path: string;
@@ -136,7 +137,10 @@ function* checkPersistence(
 
   const paths = formatList(lost.map(({ path }) => path)) || "its data directory";
   const volumes = `${lost.length > 1 ? "one volume each" : kept === undefined ? "a volume" : "another volume"} at ${paths}`;
-  const help = suggestVolumes(volumes);
+  const isDataKept = directories[0] !== undefined && isKept(directories[0]);
+  const ofOtherImage = isDataKept ? undefined : adviseOnOtherLayout(server, mounts.filter(isPersistent));
+  const help =
+    ofOtherImage === undefined ? suggestVolumes(volumes) : `${ofOtherImage}\notherwise, ${suggestVolumes(volumes)}`;
   const covered = lost.find(({ mount }) => isPersistent(mount))?.mount;
   const misplaced = mounts.find((mount) => isPersistent(mount) && seemsMeantForData(mount));
   if (kept?.mount !== undefined && firstLost !== undefined) {

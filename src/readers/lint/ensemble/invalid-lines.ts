@@ -105,8 +105,10 @@ function* checkValue(key: string, text: string, context: LineContext): Iterable<
   const { cause, label, help, effectIfAccepted = "", fix, span = place.value } = worst.rejection;
   // Each version may fail for a different reason.
   const overall = findFailure((has, version) => rejections.some(({ fails }) => fails(has, version)));
+  const mistake = `${cause}, so ${worst.failure === undefined ? effectIfAccepted : `${worst.failure.failingVersions} doesn't start`}`;
   yield finding(serverLineInvalid, span, {
-    message: `\`${key}\` ${cause}, so ${worst.failure === undefined ? effectIfAccepted : `${worst.failure.failingVersions} doesn't start`}`,
+    message: `\`${key}\` ${mistake}`,
+    mistake,
     label,
     help,
     fix,

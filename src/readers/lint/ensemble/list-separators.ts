@@ -2,7 +2,7 @@
 import serverLineInvalid from "../../../compiler/checks/zookeeper/server-line-invalid.ts";
 import type { Diagnostic } from "../../../compiler/diagnostics/code.ts";
 import { findListSeparators } from "../../../compiler/record/server-line.ts";
-import type { ImageList } from "../../../compiler/targets/target.ts";
+import type { ImageList, ImageFacts } from "../../../compiler/targets/target.ts";
 import { memoize } from "../../../support/memoize.ts";
 import { hasForm, isValidNumber, readPart, splitList } from "../../hosts/containers/image-lists.ts";
 import { unknownMarker } from "../../hosts/syntax/shell-words.ts";
@@ -10,9 +10,10 @@ import { listVariableOf } from "../../import/loose-files/recognized-service.ts";
 import { findInvalidKeys, groupByRepeatedId, type Server } from "../../import/loose-files/server-lines.ts";
 import { finding } from "../finding.ts";
 import { locateDaemon, locateNames, type CheckedDaemon } from "../locate.ts";
-import { remindOfKeptConfiguration } from "../spelling.ts";
+import { remindOfKeptConfiguration, spellVariable } from "../spelling.ts";
 import { imageOf } from "../variables.ts";
 import { certaintyOfImage } from "../certainty.ts";
+import { parseAnyList, translateList } from "../image/other-images.ts";
 
 export interface ServerList {
   readonly variable: string;
@@ -25,6 +26,8 @@ export interface ListFault {
   readonly message: string;
   readonly label: string;
   readonly help: string;
+  /** The whole list, if it only has the syntax of another image. */
+  readonly translation?: string | undefined;
 }
 
 /** Undefined unless the image writes the server's lines from a variable. */
@@ -50,6 +53,7 @@ const listFaults = memoize((server: Server): readonly ListFault[] => {
   const separator = isSplit ? undefined : findWrongSeparator(list);
   const faults = [
     findQuotes(list),
+    findOtherSyntax(list, imageOf(server.daemon)),
     findUnreadLines(list),
     findRejectedEntry(list),
     findLineBreak(list),
@@ -67,8 +71,12 @@ export function hasUsableList(server: Server): boolean {
   return server.isListKnown && !hasWrongIds && !isAmbiguous && findListFault(server) === undefined;
 }
 
-export function reportListFault({ variable, help, ...words }: ListFault, checkedDaemon: CheckedDaemon): Diagnostic {
+export function reportListFault(
+  { variable, translation, ...words }: ListFault,
+  checkedDaemon: CheckedDaemon,
+): Diagnostic {
   const span = locateNames(checkedDaemon, [variable])?.value ?? locateDaemon(checkedDaemon);
+  const help = translation === undefined ? words.help : `set ${spellVariable(checkedDaemon, variable, translation)}`;
   return finding(serverLineInvalid, span, { ...words, help: help + remindOfKeptConfiguration(checkedDaemon) });
 }
 
@@ -79,6 +87,20 @@ function findQuotes({ variable, text, syntax }: ServerList): ListFault | undefin
   if (!/^(["']).*\1$/s.test(text) || splitList({ text }, syntax).length < 2) return undefined;
   const message = `the quotes around \`${variable}\` are part of the value, so its first and last servers are invalid`;
   return { variable, message, label: "the server can't start or join", help: "remove the quotes" };
+}
+
+/** Some images take whole lines, such as `server.1=zk1:2888:3888`, and the others only addresses. */
+function findOtherSyntax({ variable, text, syntax }: ServerList, image: ImageFacts | undefined): ListFault | undefined {
+  const hasLines = text.includes("=");
+  if (image === undefined || hasLines === (syntax.line === undefined) || parseAnyList(text).length < 2)
+    return undefined;
+  return {
+    variable,
+    message: `\`${variable}\` has the syntax of another image, ${hasLines ? "with" : "without"} \`server.N=\` before each server`,
+    label: hasLines ? "the server doesn't start" : "the server runs standalone, with its own data",
+    help: "this image can't list these servers with their IDs and ports, so mount a zoo.cfg that does",
+    translation: translateList(text, image),
+  };
 }
 
 function findWrongSeparator({ variable, text, syntax: { separators } }: ServerList): ListFault | undefined {

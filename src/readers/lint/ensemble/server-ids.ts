@@ -166,17 +166,20 @@ function* missingVariable(
   // A script or an unread file may set the variable, or the image's default may happen to be the right ID.
   if (certaintyOfVariable(server.host, variable) === "unknown" || (id !== undefined && id === expectedIds.get(server)))
     return;
-  // A directory of the host can have the file already, so this is only suspicious if another server has an ID.
-  const mayHaveFile = server.host.container?.mountsIdFile === true;
-  if (mayHaveFile && servers.every(({ daemon }) => daemon.id === undefined)) return;
+  const mayHaveFile = container.mountsIdFile;
+  // Directories outside the project can be prepared with the files, and then no server needs the variable.
+  const isInProject = container.spec?.mounts?.some(
+    ({ kind, source }) => kind === "host-path" && source?.startsWith("."),
+  );
+  const mayBePrepared = mayHaveFile && isInProject !== true && servers.every(({ daemon }) => daemon.id === undefined);
   // `start-rules.ts` reports that the image exits, even with that file.
   if (mayHaveFile && requiresVariableFor(server.daemon, "myid")) return;
   const reminder = remindOfKeptId(server, expectedIds.get(server) ?? "the ID");
   const lack = id === undefined ? "no server ID" : `the image's default server ID, ${id}`;
   yield finding(myidWrong, locateDaemon(checkedDaemonOf(server)), {
-    message: `${nameOf(server)} has ${lack}`,
+    message: `${nameOf(server)} has ${lack}${mayHaveFile ? ", unless its mounted directory has a `myid` file" : ""}`,
     label: `without \`${variable}\``,
     help: `set ${spellVariable(checkedDaemonOf(server), variable, String(expectedIds.get(server) ?? "ID"))} in its environment${reminder}`,
-    severity: mayHaveFile ? "warning" : "error",
+    severity: mayBePrepared ? "information" : mayHaveFile ? "warning" : "error",
   });
 }

@@ -19,8 +19,11 @@ import { linesIn } from "../../import/loose-files/server-lines.ts";
 import { finding } from "../finding.ts";
 import { locateDaemon, locateNames, locateOption, type CheckedDaemon } from "../locate.ts";
 import { optionNamed } from "../options.ts";
-import { howToSet } from "../spelling.ts";
+import { howToSet, spellVariable } from "../spelling.ts";
 import { imageVariables } from "../variables.ts";
+import { parseAnyList, translateList } from "./other-images.ts";
+import { certaintyOf } from "../certainty.ts";
+import { serverKey } from "../../../compiler/record/server-line.ts";
 
 interface IgnoredVariable {
   readonly reason?: string;
@@ -30,6 +33,8 @@ interface IgnoredVariable {
   readonly help: string | undefined;
   /** Whether the daemon would behave differently if the variable had its intended effect. */
   readonly matters: boolean;
+  /** Set if the servers can't form their ensemble without it. */
+  readonly isFatal?: true;
 }
 
 export function* checkIgnoredVariables(
@@ -49,7 +54,7 @@ export function* checkIgnoredVariables(
       ? explainOtherTag(checkedDaemon, name, image)
       : readByImage.has(name)
         ? explainMountedFile(checkedDaemon, name, image)
-        : explainUnknownVariable(checkedDaemon, name, image);
+        : (explainOtherList(checkedDaemon, name, image) ?? explainUnknownVariable(checkedDaemon, name, image));
     if (ignored === undefined) continue;
     const span = locateNames(checkedDaemon, [name])?.name ?? locateDaemon(checkedDaemon);
     const { replacement } = ignored;
@@ -58,7 +63,7 @@ export function* checkIgnoredVariables(
       message: `the image ${shown} ignores \`${name}\`${ignored.reason ?? ""}`,
       label: didYouMean(ignored.intendedName, "has no effect"),
       help: ignored.help,
-      severity: ignored.matters ? "warning" : "information",
+      severity: ignored.isFatal === true ? "error" : ignored.matters ? "warning" : "information",
     });
   }
 }
@@ -106,6 +111,27 @@ function explainMountedFile(
   // The image also makes its user the owner of the directory that such a variable names.
   if (!matters && option !== undefined && optionNamed(daemon, option)?.type === "path") return undefined;
   return { reason: ", because its configuration file is mounted", help: "move the setting into that file", matters };
+}
+
+/** The list of servers under the name that another image reads, if the server has no other. */
+function explainOtherList(checkedDaemon: CheckedDaemon, name: string, image: ImageFacts): IgnoredVariable | undefined {
+  const { daemon, host } = checkedDaemon;
+  const [own, text] = [listVariableOf(image), readVariable(checkedDaemon, name)];
+  const isList = daemon.target.images.some((each) => listVariableOf(each) === name) && parseAnyList(text).length > 1;
+  if (!isList || linesIn(daemon.options).length > 1 || host.container?.variables.has(own ?? "") === true)
+    return undefined;
+  if (certaintyOf(checkedDaemon, serverKey("N")) !== "known") return undefined;
+  const translation = host.container?.mountsConfiguration === true ? undefined : translateList(text, image);
+  return {
+    reason: ", so the server runs standalone",
+    intendedName: translation && own,
+    help:
+      own === undefined || translation === undefined
+        ? "list the servers in a zoo.cfg that you mount, or use another image"
+        : `set ${spellVariable(checkedDaemon, own, translation)} instead`,
+    matters: true,
+    isFatal: true,
+  };
 }
 
 /** A variable of another image, a misspelled one, or one that is named after an option. */

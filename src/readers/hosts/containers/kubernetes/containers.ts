@@ -200,6 +200,7 @@ function describeNetwork({ ownNames, services }: Pod, usesHostNetwork: boolean):
   return {
     mode: usesHostNetwork ? "host" : "own",
     names,
+    services: services.map(({ name }) => name),
     addresses: [],
     extraHosts: new Map(),
     resolvesExternalNames: true,
