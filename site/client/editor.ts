@@ -3,7 +3,7 @@ import { historyField } from "@codemirror/commands";
 import { jumpToDefinition, LSPPlugin, type LSPClient } from "@codemirror/lsp-client";
 import { codeFolding, foldKeymap, syntaxHighlighting } from "@codemirror/language";
 import { lintGutter, setDiagnostics, type Diagnostic } from "@codemirror/lint";
-import { EditorState } from "@codemirror/state";
+import { EditorState, type Transaction } from "@codemirror/state";
 import { EditorView, keymap } from "@codemirror/view";
 import { classHighlighter } from "@lezer/highlight";
 import { basicSetup } from "codemirror";
@@ -42,6 +42,24 @@ const followLinks = [
   }),
 ];
 
+/**
+ * When text is typed over several lines, Chrome joins the lines and turns the hints of the last one into text. CodeMirror
+ * corrects that only if the keystroke takes less than 50 ms, so this makes the edit instead of the browser.
+ */
+const typeOverLines = EditorView.domEventHandlers({
+  beforeinput({ inputType, data: text }, view) {
+    const { state } = view;
+    const { from, to } = state.selection.main;
+    if (inputType !== "insertText" || text === null || to <= state.doc.lineAt(from).to) return false;
+    const insert = (): Transaction =>
+      state.update(state.replaceSelection(text), { userEvent: "input.type", scrollIntoView: true });
+    // A handler puts a typed bracket or quote around the selection.
+    const isHandled = state.facet(EditorView.inputHandler).some((handler) => handler(view, from, to, text, insert));
+    if (!isHandled) view.dispatch(insert());
+    return true;
+  },
+});
+
 export function createEditor({ client, parent, name, uri, text, previous, changed }: EditorOptions): EditorView {
   let pending: ReturnType<typeof setTimeout> | undefined;
   const config = {
@@ -50,6 +68,7 @@ export function createEditor({ client, parent, name, uri, text, previous, change
       basicSetup,
       syntaxHighlighting(classHighlighter),
       lintGutter(),
+      typeOverLines,
       EditorView.lineWrapping,
       EditorView.contentAttributes.of({ "aria-label": name }),
       EditorView.updateListener.of(({ docChanged, view }) => {
