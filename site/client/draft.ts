@@ -1,4 +1,4 @@
-// Keeps the text of a playground while its tab is open, across reloads and visits to other pages.
+// Keeps the texts of a playground while its tab is open, across reloads and visits to other pages.
 import { tryTo } from "../../src/support/try-to.ts";
 import type { State } from "./state.ts";
 
@@ -8,6 +8,7 @@ export interface Draft extends State {
 }
 
 const key = `draft:${location.pathname.replace(/index\.html$/, "")}`;
+const keptKey = `kept:${key}`;
 
 /** Identifies the entry of the browser's history. Unlike the link, its key can't change while a reload is under way. */
 export function currentEntry(): string {
@@ -25,4 +26,13 @@ export function saveDraft(files: State["files"]): void {
 
 export function readDraft(): Draft | undefined {
   return tryTo(() => JSON.parse(sessionStorage.getItem(key) ?? "") as Draft);
+}
+
+/** Saves the user's texts that other files have replaced. If the storage is full, those that were saved before remain. */
+export function saveKept(states: readonly State[]): void {
+  tryTo(() => sessionStorage.setItem(keptKey, JSON.stringify(states)));
+}
+
+export function readKept(): readonly State[] {
+  return tryTo(() => JSON.parse(sessionStorage.getItem(keptKey) ?? "") as readonly State[]) ?? [];
 }

@@ -1,4 +1,5 @@
 // The menu of examples, which also lists the user's texts that were replaced.
+import { readKept, saveKept } from "./draft.ts";
 import { decodeState, type State } from "./state.ts";
 
 export interface Examples {
@@ -13,7 +14,17 @@ export async function startExamples(menu: HTMLSelectElement, open: (state: State
   for (const option of menu.options) states.set(option, await decodeState(option.value));
   const edited = Object.assign(new Option("Your text"), { hidden: true, disabled: true });
   menu.append(edited);
-  let kept = 0;
+  const kept: State[] = [];
+  for (const state of readKept()) addKept(state);
+
+  /** Returns the label of the new entry. */
+  function addKept(state: State): string {
+    kept.push(state);
+    const option = new Option(`Your text ${kept.length}`);
+    states.set(option, state);
+    menu.append(option);
+    return option.text;
+  }
 
   function optionFor(files: State["files"]): HTMLOptionElement | undefined {
     return states.keys().find((option) => JSON.stringify(states.get(option)?.files) === JSON.stringify(files));
@@ -29,10 +40,9 @@ export async function startExamples(menu: HTMLSelectElement, open: (state: State
     },
     keep(files) {
       if (Object.values(files).join("").trim() === "" || optionFor(files) !== undefined) return undefined;
-      const option = new Option(`Your text ${++kept}`);
-      states.set(option, { files });
-      menu.append(option);
-      return option.text;
+      const label = addKept({ files });
+      saveKept(kept);
+      return label;
     },
   };
 }
