@@ -3,7 +3,7 @@ import { historyField } from "@codemirror/commands";
 import { jumpToDefinition, LSPPlugin, type LSPClient } from "@codemirror/lsp-client";
 import { codeFolding, foldKeymap, syntaxHighlighting } from "@codemirror/language";
 import { lintGutter, setDiagnostics, type Diagnostic } from "@codemirror/lint";
-import { EditorState, type Transaction } from "@codemirror/state";
+import { EditorState, type Line, type Transaction } from "@codemirror/state";
 import { EditorView, keymap } from "@codemirror/view";
 import { classHighlighter } from "@lezer/highlight";
 import { basicSetup } from "codemirror";
@@ -139,7 +139,22 @@ async function applyFix(view: EditorView, diagnostic: lsp.Diagnostic, title: str
   const versions = client.workspace.files.map((file) => ({ file, doc: file.getView()?.state.doc }));
   const fix = (await quickFixes(view)).find((each) => each.title === title && isFixFor(each, diagnostic));
   const isCurrent = versions.every(({ file, doc }) => file.getView()?.state.doc === doc);
-  if (fix?.edit !== undefined && isCurrent) apply(fix.edit, client);
+  if (fix?.edit === undefined || !isCurrent) return;
+  if (title === `Allow ${String(diagnostic.code)} here`) allow(view, diagnostic, fix.edit, client);
+  else apply(fix.edit, client);
+}
+
+/** An allow comment has no effect until it has a reason. So this adds it only once, and puts the cursor where the reason goes. */
+function allow(view: EditorView, { code, range }: lsp.Diagnostic, edit: lsp.WorkspaceEdit, client: LSPClient): void {
+  const { doc } = view.state;
+  const comment = `# mesosc: allow ${String(code)}`;
+  const line = range.start.line + 1;
+  let existing: Line | undefined;
+  for (let above = line - 1; above >= 1 && /^\s*(?:#|$)/.test(doc.line(above).text); above--)
+    if (doc.line(above).text.trim() === comment) existing = doc.line(above);
+  if (existing === undefined) apply(edit, client);
+  view.dispatch({ selection: { anchor: (existing ?? view.state.doc.line(line)).to }, scrollIntoView: true });
+  view.focus();
 }
 
 /** A fix can change several files. */
