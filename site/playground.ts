@@ -95,7 +95,7 @@ export async function playground(kind: "home" | "page"): Promise<string> {
     ([name, state]) => `<option value="${playgroundLink(state).split("#")[1] ?? ""}">${escape(name)}</option>`,
   );
   const bar = `<div class="bar"><label>Example <select data-examples autocomplete="off">${options.join("")}</select></label>
-<select data-outline aria-label="Go to a declaration"></select><button type="button" data-format>Format</button><button type="button" data-share>Copy link</button><button type="button" data-import>Import a directory</button>
+<select data-outline aria-label="Go to a declaration"></select><button type="button" data-format>Format</button><button type="button" data-add>Add a file</button><button type="button" data-share>Copy link</button><button type="button" data-import>Import a directory</button>
 <input type="file" webkitdirectory hidden aria-label="Directory to import"></div>`;
   const diagram = panel("picture", "Diagram", picture, true);
   const files = panel("files", "Generated files", filesView(result), true);

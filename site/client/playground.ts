@@ -9,7 +9,7 @@ import { currentEntry, readDraft, saveDraft } from "./draft.ts";
 import { droppedFiles, pickedFiles, type ReadFile } from "./dropped-files.ts";
 import { escape } from "./escape.ts";
 import { startExamples } from "./examples.ts";
-import { isDaemonFile, nameFor } from "./file-name.ts";
+import { isDaemonFile, nameFor, problemWithName } from "./file-name.ts";
 import type { ImportResult } from "./import.ts";
 import { offerMistakes } from "./mistakes.ts";
 import { createSource } from "./source.ts";
@@ -44,7 +44,7 @@ export async function startPlayground(element: HTMLElement, worker: Worker): Pro
   /** The cluster file for the zoo.cfg or Compose file in the editor. */
   let imported: State | null = null;
 
-  function load(state: State, options?: { readonly isRename: boolean }): Promise<void> {
+  function load(state: State, options?: { readonly keepsHistory: boolean }): Promise<void> {
     const folder = String(++loads);
     const [main = ""] = Object.keys(state.files);
     before = state.before === undefined ? undefined : { ...state.files, [main]: state.before };
@@ -89,7 +89,7 @@ export async function startPlayground(element: HTMLElement, worker: Worker): Pro
     const recognized = nameFor(text, name);
     if (!Object.hasOwn(texts, recognized)) {
       clearOutput();
-      return load({ files: Object.fromEntries([[recognized, text], ...others]) }, { isRename: true });
+      return load({ files: Object.fromEntries([[recognized, text], ...others]) }, { keepsHistory: true });
     }
     void updateLink();
     examples?.select(texts);
@@ -183,7 +183,19 @@ export async function startPlayground(element: HTMLElement, worker: Worker): Pro
     else await replace(state, message);
   }
 
+  function addFile(): void {
+    const name = prompt("Name of the new file, such as hosts.json or nodes.mesos:")?.trim() ?? "";
+    if (name === "") return;
+    const texts = source.files();
+    const problem = problemWithName(name, Object.keys(texts));
+    status.textContent = problem ?? "";
+    if (problem !== undefined) return;
+    void load({ files: { ...texts, [name]: "" } }, { keepsHistory: true });
+    source.focus(name);
+  }
+
   function startBar(): void {
+    part(element, "[data-add]").addEventListener("click", addFile);
     const picker = part(element, "input[type=file]") as HTMLInputElement;
     part(element, "[data-format]").addEventListener("click", () => {
       const view = source.view();

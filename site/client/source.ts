@@ -1,5 +1,5 @@
 // The source panel: an editor for each file, with its diagnostics below.
-import { LSPPlugin, type LSPClient } from "@codemirror/lsp-client";
+import type { LSPClient } from "@codemirror/lsp-client";
 import type { EditorView } from "@codemirror/view";
 import type * as lsp from "vscode-languageserver-protocol";
 import { annotate } from "./annotations.ts";
@@ -15,9 +15,11 @@ export interface Source {
   readonly clientFor: (name: string) => LSPClient;
   /**
    * Replaces all files. `folder` must be new, so that the server treats them as different files.
-   * A rename has the current texts in the same order, and keeps each editor's selection and undo history.
+   * `keepsHistory` keeps each editor's selection and undo history. The files must then start with the current texts, in order.
    */
-  load(folder: string, files: Readonly<Record<string, string>>, options?: { readonly isRename: boolean }): void;
+  load(folder: string, files: Readonly<Record<string, string>>, options?: { readonly keepsHistory: boolean }): void;
+  /** Shows the editor of a file, and gives it the focus. */
+  focus(name: string): void;
   /** The current contents, by path. */
   files(): Readonly<Record<string, string>>;
   readonly view: () => EditorView | undefined;
@@ -109,7 +111,7 @@ export function createSource(element: HTMLElement, worker: Worker, changed: () =
   const texts = (): Readonly<Record<string, string>> =>
     Object.fromEntries(files.map(({ name, view }) => [name, view.state.doc.toString()]));
 
-  /** The server reads a JSON file from its disk, so an edit is saved there, and reported as a file watcher would. */
+  /** The server reads a file such as hosts.json from its disk, so an edit is saved there, and reported as a file watcher would. */
   async function save(folder: string, uri: string): Promise<void> {
     // Another example may have been loaded since the edit.
     if (!files.some((file) => file.uri === uri)) return;
@@ -131,7 +133,7 @@ export function createSource(element: HTMLElement, worker: Worker, changed: () =
       text,
       previous: previous?.state,
       changed() {
-        if (LSPPlugin.get(view) === null) void save(folder, uri);
+        if (!name.endsWith(".mesos")) void save(folder, uri);
         describe(view);
         changed();
       },
@@ -143,16 +145,22 @@ export function createSource(element: HTMLElement, worker: Worker, changed: () =
   return {
     clientFor,
     load(folder, contents, options) {
-      const renamed = options?.isRename === true ? files : [];
+      const earlier = options?.keepsHistory === true ? files : [];
       const hadFocus = current?.view.hasFocus === true;
       for (const { view } of files) view.destroy();
       editors.replaceChildren();
-      files = Object.entries(contents).map(([name, text], index) => openFile(folder, name, text, renamed[index]?.view));
+      files = Object.entries(contents).map(([name, text], index) => openFile(folder, name, text, earlier[index]?.view));
       // A link has the names of the files too, so any other name than the default is shown.
       const hasTabs = files.some(({ name }) => name !== "cluster.mesos");
       tabs.replaceChildren(...(hasTabs ? files.map(({ tab }) => tab) : []));
       if (files[0] !== undefined) show(files[0]);
       if (hadFocus) current?.view.focus();
+    },
+    focus(name) {
+      const file = files.find((each) => each.name === name);
+      if (file === undefined) return;
+      show(file);
+      file.view.focus();
     },
     files: texts,
     view: () => current?.view,
