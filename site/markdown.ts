@@ -1,8 +1,9 @@
 // Turns a page of the documentation into HTML.
 import { posix } from "node:path";
-import { Marked, type Token, type Tokens } from "marked";
+import { lexer, Marked, type Token, type Tokens } from "marked";
 import { codeBlock, escape, words } from "./html.ts";
-import { linkFrom, type Entry, type Heading } from "./page.ts";
+import { exampleWithFiles, filesInBlock, printedFile } from "./manual-examples.ts";
+import { linkFrom, playgroundLink, type Entry, type Heading } from "./page.ts";
 
 export interface Document {
   readonly title: string;
@@ -20,6 +21,10 @@ export interface Document {
 export function renderMarkdown(text: string, file: string, pages: ReadonlyMap<string, string>): Document {
   const headings: (Heading & { readonly depth: number })[] = [];
   const headingOf = new Map<Token, Heading>();
+  const blocks = lexer(text);
+  const pageFiles = Object.fromEntries(
+    blocks.flatMap((block) => (block.type === "code" ? Object.entries(filesInBlock(String(block.text))) : [])),
+  );
   const marked = new Marked({
     renderer: {
       heading(token) {
@@ -43,7 +48,15 @@ export function renderMarkdown(text: string, file: string, pages: ReadonlyMap<st
       },
       image: ({ href, text: alt }) =>
         `<img src="${escape(linkFrom(pages.get(file) ?? "", pictureOf(posix.join(posix.dirname(file), href))))}" alt="${escape(alt)}">`,
-      code: ({ text: code, lang }) => `${codeBlock(code, lang)}\n`,
+      code({ text: code, lang }) {
+        // Without the command, the Copy button copies the file.
+        const printed = printedFile(code);
+        if (printed !== undefined) return `<p class="file">${escape(printed.path)}</p>${codeBlock(printed.text)}\n`;
+        const example = lang === "mesos" ? exampleWithFiles(code, pageFiles) : undefined;
+        if (example === undefined) return `${codeBlock(code, lang)}\n`;
+        const link = escape(linkFrom(pages.get(file) ?? "", playgroundLink(example)));
+        return `${codeBlock(code, lang)}<p><a class="open" href="${link}">Open the complete example in the playground</a></p>\n`;
+      },
       codespan: ({ text: code }) => `<code>${words(code)}</code>`,
       table(table) {
         const row = (cells: readonly Tokens.TableCell[], tag: string): string =>
@@ -53,15 +66,14 @@ export function renderMarkdown(text: string, file: string, pages: ReadonlyMap<st
       },
     },
   });
-  const tokens = marked.lexer(text);
-  const html = marked.parser(tokens);
-  const paragraphs = tokens.filter((token) => token.type === "paragraph");
+  const html = marked.parser(blocks);
+  const paragraphs = blocks.filter((token) => token.type === "paragraph");
   return {
     title: headings[0]?.text ?? file,
     summary: plain((paragraphs[0] as Tokens.Paragraph | undefined)?.tokens ?? []).replaceAll("\n", " "),
     html,
     headings: headings.filter(({ depth }) => depth === 2),
-    entries: entriesOf(tokens, headingOf),
+    entries: entriesOf(blocks, headingOf),
   };
 }
 
