@@ -48,6 +48,7 @@ function searchIndex(pages: readonly Page[]): MiniSearch {
     for (const entry of all)
       index.add({
         ...entry,
+        ...(entry.id === "" && { label: title }),
         page: entry.id === "" ? summary : title,
         id: entry.id === "" ? path : `${path}#${entry.id}`,
       });

@@ -1,6 +1,6 @@
 // Client-side search. The index is loaded on first use.
 import MiniSearch from "minisearch";
-import { searchOptions, type SearchResult } from "./search-index.ts";
+import { resultsFor, searchOptions, type SearchResult } from "./search-index.ts";
 
 const maxResults = 12;
 
@@ -26,11 +26,17 @@ export function startSearch(): void {
   async function search(text: string): Promise<void> {
     index ??= load();
     const loaded = await index;
-    const found = (loaded?.search(text) ?? []).slice(0, maxResults) as unknown as readonly SearchResult[];
+    const found = loaded === undefined ? [] : resultsFor(loaded, text).slice(0, maxResults);
     if (input?.value !== text) return;
     const message = loaded ? "No results" : "The search index couldn't be downloaded. Check your connection.";
     list?.replaceChildren(...(found.length === 0 ? [messageItem(message)] : found.map(itemFor)));
     if (list) list.hidden = text.trim() === "";
+  }
+
+  /** Waits for the index, unless the user changes the text before it arrives. */
+  async function openBestResult(text: string): Promise<void> {
+    await search(text);
+    if (input?.value === text) list?.querySelector("a")?.click();
   }
 
   function itemFor({ id, title, page }: SearchResult): HTMLElement {
@@ -58,7 +64,7 @@ export function startSearch(): void {
     const links = [...list.querySelectorAll("a")];
     const at = links.indexOf(document.activeElement as HTMLAnchorElement);
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-    if (event.key === "Enter" && at < 0) links[0]?.click();
+    if (event.key === "Enter" && at < 0) void openBestResult(input.value);
     if (event.key === "Escape") input.value = "";
     if (event.key === "Escape") list.hidden = true;
     if (step === undefined) return;
