@@ -13,6 +13,13 @@ export async function showOutline(list: HTMLSelectElement, view: EditorView): Pr
     )) ?? [];
   const options = symbols.map(({ name, location }) => new Option(name, String(location.range.start.line)));
   list.replaceChildren(new Option("Go to …", ""), ...options);
+  // In a closed menu, these keys would choose an item at once, which moves the focus to the editor.
+  list.onkeydown = (event) => {
+    const choosesItem = /^(?:Arrow\w+|Page\w+|Home|End|\S)$/.test(event.key);
+    if (!choosesItem || event.ctrlKey || event.metaKey || event.altKey || !("showPicker" in list)) return;
+    event.preventDefault();
+    list.showPicker();
+  };
   list.onchange = () => {
     const anchor = offsetOf(view.state.doc, { line: Number(list.value), character: 0 });
     view.dispatch({ selection: { anchor }, scrollIntoView: true });
