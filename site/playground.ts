@@ -101,7 +101,7 @@ export async function playground(kind: "home" | "page"): Promise<string> {
   const files = panel("files", "Generated files", filesView(result), true);
   return `<div class="play" data-playground="${kind}" data-state="${escape(JSON.stringify(firstCluster))}">
 ${kind === "page" ? bar : mistakesBar()}<output></output><p role="alert" data-failure></p>
-<section class="source" aria-label="Cluster file"><div class="tabs" data-tabs></div>
+<section class="source" aria-label="Cluster file"><div role="status" data-loading></div><div class="tabs" data-tabs></div>
 <div data-editor><pre><code>${highlight(text)}</code></pre></div><ul class="problems" aria-label="Problems" aria-live="polite"></ul></section>
 ${panel("imported", "Imported cluster file", importedFile, true)}
 ${(kind === "page" ? [diagram, files, panel("plan", "Rollout plan", "", false)] : [files, nextSteps, diagram]).join("\n")}
