@@ -157,6 +157,20 @@ function allow(view: EditorView, { code, range }: lsp.Diagnostic, edit: lsp.Work
   view.focus();
 }
 
+/** Rejects with the server's message if the file has a syntax error. */
+export async function format(view: EditorView): Promise<void> {
+  const plugin = LSPPlugin.get(view);
+  const { doc } = view.state;
+  plugin?.client.sync();
+  const edits = await plugin?.client.request<lsp.DocumentFormattingParams, lsp.TextEdit[] | null>(
+    "textDocument/formatting",
+    { textDocument: { uri: plugin.uri }, options: { tabSize: 2, insertSpaces: true } },
+  );
+  if (!plugin || !edits) throw new Error("cannot format the file: it isn't a cluster file");
+  if (view.state.doc !== doc) throw new Error("cannot format the file: it was edited in the meantime");
+  apply({ changes: { [plugin.uri]: edits } }, plugin.client);
+}
+
 /** A fix can change several files. */
 function apply({ changes = {} }: lsp.WorkspaceEdit, { workspace }: LSPClient): void {
   for (const [uri, edits] of Object.entries(changes)) {

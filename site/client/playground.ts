@@ -1,12 +1,13 @@
 // The playground: an editor next to the cluster's diagram, generated files and plan.
-import { formatDocument } from "@codemirror/lsp-client";
 import { Marked } from "marked";
+import { capitalize } from "../../src/compiler/diagnostics/wording.ts";
 import type { Theme } from "../../src/surfaces/graph/style.ts";
 import type { Result, Requests } from "./compile.ts";
 import { paragraph, part } from "./dom.ts";
 import { startWorker } from "./downloads.ts";
 import { currentEntry, readDraft, saveDraft } from "./draft.ts";
 import { droppedFiles, pickedFiles, type ReadFile } from "./dropped-files.ts";
+import { format } from "./editor.ts";
 import { escape } from "./escape.ts";
 import { startExamples } from "./examples.ts";
 import { isDaemonFile, nameFor, problemWithName } from "./file-name.ts";
@@ -199,7 +200,11 @@ export async function startPlayground(element: HTMLElement, worker: Worker): Pro
     const picker = part(element, "input[type=file]") as HTMLInputElement;
     part(element, "[data-format]").addEventListener("click", () => {
       const view = source.view();
-      if (view !== undefined) formatDocument(view);
+      if (view === undefined) return;
+      format(view).then(
+        () => (status.textContent = ""),
+        (error: unknown) => (status.textContent = `${capitalize((error as Error).message)}.`),
+      );
     });
     part(element, "[data-share]").addEventListener("click", () => {
       void updateLink()
