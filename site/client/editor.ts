@@ -75,6 +75,7 @@ export function createEditor({ client, parent, name, uri, text, previous, change
         if (!docChanged) return;
         clearTimeout(pending);
         pending = setTimeout(() => {
+          LSPPlugin.get(view)?.client.sync();
           void annotate(view);
           changed();
         }, pause);
