@@ -2,7 +2,7 @@
 // It follows `QuorumPeer.QuorumServer`, and `QuorumPeerConfig` of the versions before dynamic configuration.
 import { isIPv6 } from "../catalog/ip-address.ts";
 import { nearest } from "../diagnostics/nearest.ts";
-import { type Traits } from "../targets/target.ts";
+import type { Traits } from "../targets/target.ts";
 
 export interface ListedServer extends ServerValue {
   readonly id: number;
@@ -208,6 +208,23 @@ export function findListSeparators(text: string): readonly string[] {
   return Array.from(text.matchAll(betweenServers), ([, gap = ""]) => gap.trim().charAt(0) || " ");
 }
 
+/** A server in the list of any image: `server.1=zk1:2888:3888;2181`, `zk1:2888:3888:observer::7` or `zk1`. */
+const listEntry =
+  /(?:server\.(\d+)=)?([\w.-]+|\[[\da-f:]+\])(:\d+:\d+)?(:observer|:participant)?(?:::(\d+))?(?:;(?:[\w.-]+:)?\d+(?![\w.:-]))?(?:[\s,;]+|$)/gy;
+
+export const usualPorts = ":2888:3888";
+
+/** Empty unless the whole text is such a list. `rest` has the ports and the role. */
+export function parseServerList(text: string): readonly Readonly<Record<"id" | "host" | "rest", string>>[] {
+  const matches = [...text.trim().matchAll(listEntry)];
+  if (matches.map(([whole]) => whole).join("") !== text.trim()) return [];
+  return matches.map(([, first, host = "", ports = usualPorts, role = "", last], index) => ({
+    id: first ?? last ?? String(index + 1),
+    host,
+    rest: ports + role,
+  }));
+}
+
 function firstServerIn(text: string, report: Report): string {
   const [found] = text.matchAll(betweenServers);
   if (found === undefined) return text;
@@ -338,7 +355,7 @@ export function fillServerValue(text: string, placeholder: string): string {
 /** The ports, role and client address at the end of a template's value. If the ports aren't literal, the usual ones are assumed. */
 export function literalEnding(text: string): string {
   const written = /:\d+:\d+(?::[a-z]+)?(?:;[\d.:]*)?\s*$/i.exec(text)?.[0];
-  return written ?? `:2888:3888${/:observer/i.test(text) ? ":observer" : ""}`;
+  return written ?? `${usualPorts}${/:observer/i.test(text) ? ":observer" : ""}`;
 }
 
 /** Whether a script or a template seems to write a server line. */

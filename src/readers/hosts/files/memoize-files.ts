@@ -25,7 +25,8 @@ export function memoizeFiles<T extends object>(make: (files: NodeFiles) => T): (
       const reads: RecordedRead[] = [];
       const recorded = createNodeFiles(recording(store, reads));
       match = { value: make(recorded), reads, state: readStates.get(recorded) ?? readState };
-      known = [match, ...known.slice(0, 3)];
+      // Equal texts can come from different encodings, which the stray characters report.
+      if (match.state.strayCharacters.size === 0) known = [match, ...known.slice(0, 3)];
     }
     const { value, state } = match;
     for (const [path, text] of state.texts) readState.texts.set(path, text);

@@ -11,22 +11,11 @@ import { listVariableOf } from "../../import/loose-files/recognized-service.ts";
 import type { CheckedDaemon } from "../locate.ts";
 import { spellVariable } from "../spelling.ts";
 import { imageOf, imageVariables } from "../variables.ts";
+import { parseServerList, serverKey, usualPorts } from "../../../compiler/record/server-line.ts";
 
-/** A server in the list of any image: `server.1=zk1:2888:3888;2181`, `zk1:2888:3888:observer::7` or `zk1`. */
-const anyEntry =
-  /(?:server\.(\d+)=)?([\w.-]+|\[[\da-f:]+\])(:\d+:\d+)?(:observer|:participant)?(?:::(\d+))?(?:;(?:[\w.-]+:)?\d+(?![\w.:-]))?(?:[\s,;]+|$)/gy;
-
-const usualPorts = ":2888:3888";
-
-/** Empty unless the whole text is a list of servers. */
-export function parseAnyList(text: string): readonly Readonly<Record<"id" | "host" | "rest", string>>[] {
-  const matches = text.includes(unknownMarker) ? [] : [...text.trim().matchAll(anyEntry)];
-  if (matches.map(([whole]) => whole).join("") !== text.trim()) return [];
-  return matches.map(([, first, host = "", ports = usualPorts, role = "", last], index) => ({
-    id: first ?? last ?? String(index + 1),
-    host,
-    rest: ports + role,
-  }));
+/** Empty unless the whole text is a list of servers without unknown parts. */
+export function parseAnyList(text: string): ReturnType<typeof parseServerList> {
+  return text.includes(unknownMarker) ? [] : parseServerList(text);
 }
 
 /** The same servers with the same IDs, as the image reads them. Undefined if its list can't express them. */
@@ -37,7 +26,7 @@ export function translateList(text: string, image: ImageFacts): string | undefin
   const separator = separators.includes(",") ? "," : separators.charAt(0);
   if (line === undefined) {
     const suffix = defaultOf("clientPort", image) === undefined ? ";2181" : "";
-    return entries.map(({ id, host, rest }) => `server.${id}=${host}${rest}${suffix}`).join(separator);
+    return entries.map(({ id, host, rest }) => `${serverKey(id)}=${host}${rest}${suffix}`).join(separator);
   }
   const isNumbered = entries.some(({ id }, index) => id !== String(index + 1));
   const addsPorts = line.endsWith(usualPorts);

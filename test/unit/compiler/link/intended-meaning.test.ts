@@ -18,7 +18,7 @@ test.each([
   ["not-in-enum", versions, "mesos = v0.7", "mesos = 1.11.0-0.7.1"],
   ["not-in-enum", versions, "mesos = 0.18.0", "mesos = 0.19.0"],
   ["not-in-enum", versions, "zookeeper = 3.8", "zookeeper = 3.8.0"],
-  ["not-in-enum", ensemble, "packaging = tarball  version = 3.8", "packaging = tarball  version = 3.8.7"],
+  ["not-in-enum", ensemble, "packaging = tarball  version = 3.8", "packaging = tarball  version = 3.8.8"],
   ["syntax-error", ensemble, "4lw.commands.whitelist = ruok stat", "4lw.commands.whitelist = [ruok, stat]"],
   ["syntax-error", masters, "cluster = east, west", 'cluster = "east, west"'],
   ["unknown-name", masters, 'ip = "${node.ip}"', 'ip = "${node.address}"'],
