@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { compile } from "../src/surfaces/library/api.ts";
-import { median, medianRatio, printRatio, printRow } from "./measure.ts";
+import { median, medianRatio, printRow, printPaired } from "./measure.ts";
 import { sized } from "./size.ts";
 
 interface Shape {
@@ -138,7 +138,7 @@ function compareCopying(shape: Shape): void {
   const seconds = (name: "cached" | "flushed" | "backup"): number[] => results.map((result) => result[name].seconds);
   const [cached, flushed] = [seconds("cached"), seconds("flushed")];
   printRow(`backup of 1 GB, ${shape.name}`, inSeconds(copies));
-  printRatio("  tar -c && sync", inSeconds(flushed), medianRatio(copies, flushed), 1.5);
+  printPaired("  tar -c && sync", inSeconds(flushed), [copies, flushed], 1.5);
   printRow("  tar -c, into the page cache", inSeconds(cached), `${medianRatio(copies, cached).toFixed(2)} ×`);
   printRow("  with checksums", inSeconds(seconds("backup")));
   printRow("  peak memory", peakOf(results.map(({ backup }) => backup)));
@@ -157,9 +157,9 @@ async function compareLoading(): Promise<void> {
   }
   const [checking, starting] = [checks.map(({ seconds }) => seconds), starts.map(({ seconds }) => seconds)];
   printRow("  load check", inSeconds(checking));
-  printRatio("  a server's load", inSeconds(starting), medianRatio(checking, starting), 1);
+  printPaired("  a server's load", inSeconds(starting), [checking, starting], 1);
   const verifying = verifications.map(({ seconds }) => seconds);
-  printRatio("  verify, with checksums", inSeconds(verifying), medianRatio(verifying, starting), 1);
+  printPaired("  verify, with checksums", inSeconds(verifying), [verifying, starting], 1);
   for (const [name, all] of Object.entries({ "the check": checks, verify: verifications, "the server": starts }))
     printRow(`  CPU time of ${name}`, inSeconds(all.map(({ cpuSeconds }) => cpuSeconds)));
   printRow("  peak memory of the check", peakOf(checks));

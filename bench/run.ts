@@ -5,7 +5,7 @@ import { cpus } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { agentsWithFirewall, clientNetworks, clusterOf, labeledClusterOf, rolesOf, withNewSetting } from "./cluster.ts";
 import { measureKeystrokes } from "./editor.ts";
-import { alternate, medianRatio, peakMemory, printRatio, printRow, time, timeAndMemory } from "./measure.ts";
+import { alternate, peakMemory, printRatio, printRow, time, timeAndMemory, printPaired } from "./measure.ts";
 import { layouts, zooCfg } from "./plain-files.ts";
 import { sized } from "./size.ts";
 import {
@@ -83,14 +83,8 @@ async function compare(name: string, rounds: number, measure: Measure, bound?: L
     bound: bound?.measure ?? (() => 0),
   });
   printRow(name, inMilliseconds(times.current));
-  if (bound)
-    printRatio(`  ${bound.name}`, inMilliseconds(times.bound), medianRatio(times.current, times.bound), bound.limit);
-  printRatio(
-    `  mesosc ${release.version}`,
-    inMilliseconds(times.previous),
-    medianRatio(times.current, times.previous),
-    1,
-  );
+  if (bound) printPaired(`  ${bound.name}`, inMilliseconds(times.bound), [times.current, times.bound], bound.limit);
+  printPaired(`  mesosc ${release.version}`, inMilliseconds(times.previous), [times.current, times.previous], 1);
 }
 
 function printMemory(name: string, limit: number, ...words: readonly string[]): void {
@@ -115,7 +109,7 @@ async function measureStartup(): Promise<void> {
     });
     const version = execFileSync(node, ["--version"], { encoding: "utf8" }).trim();
     const printBaseline = (name: string, baseline: readonly number[], limit?: number): void =>
-      printRatio(`  ${name}`, inMilliseconds(baseline), medianRatio(times.current, baseline), limit);
+      printPaired(`  ${name}`, inMilliseconds(baseline), [times.current, baseline], limit);
     printRow(`check of the walkthrough, Node ${version}`, inMilliseconds(times.current));
     printBaseline("first run, which writes the code cache", times.first);
     printBaseline("node -e 0", times.bound);
@@ -139,8 +133,8 @@ async function measureZooCfg(): Promise<void> {
     even: check(writeInput("even.cfg", zooCfg(["z1", "z2", "z3", "z4"], "").replace("/var/lib", "/tmp")), 1),
   });
   printRow("check of the walkthrough", inMilliseconds(times.cluster));
-  printRatio("  a correct zoo.cfg", inMilliseconds(times.correct), medianRatio(times.correct, times.cluster), 1.5);
-  printRatio("  a zoo.cfg with findings", inMilliseconds(times.even), medianRatio(times.even, times.cluster), 1.5);
+  printPaired("  a correct zoo.cfg", inMilliseconds(times.correct), [times.correct, times.cluster], 1.5);
+  printPaired("  a zoo.cfg with findings", inMilliseconds(times.even), [times.even, times.cluster], 1.5);
 }
 
 /** Four times the hosts may take four times the time and memory. Quadratic growth would approach 16. */
@@ -184,12 +178,7 @@ async function measureJsonNodes(): Promise<void> {
   async function row(name: string, rounds: number, measure: (input: string) => number): Promise<void> {
     const times = await alternate(rounds, { pattern: () => measure(inputs.pattern), json: () => measure(inputs.json) });
     printRow(`${name} of 10,000 nodes from JSON`, inMilliseconds(times.json));
-    printRatio(
-      "  the same nodes as patterns",
-      inMilliseconds(times.pattern),
-      medianRatio(times.json, times.pattern),
-      1.2,
-    );
+    printPaired("  the same nodes as patterns", inMilliseconds(times.pattern), [times.json, times.pattern], 1.2);
   }
   await row("check", 9, (input) => mesosc(current, "check", input));
   await row("first compile", 3, (input) => firstCompile(current, input));
@@ -231,7 +220,7 @@ async function measurePlan(): Promise<void> {
   await comparePlans("1,000", writeInventory("changed", inventoryOf(997, { isChanged: true })), 7);
   const { small, large } = await alternate(3, { small: planOfNetworks(2_000), large: planOfNetworks(20_000) });
   printRow("plan of 20,000 changed client networks", inMilliseconds(large));
-  printRatio("  2,000 networks", inMilliseconds(small), medianRatio(large, small), 10);
+  printPaired("  2,000 networks", inMilliseconds(small), [large, small], 10);
 }
 
 /** Half of the unrelated files are next to the cluster file, so Git has to list them. */
@@ -256,7 +245,7 @@ async function measureSince(): Promise<void> {
       from: () => mesosc(current, "plan", input, "--from", current.out),
     });
     printRow(`plan --since, ${nodes.toLocaleString("en")} nodes, 30,000 other files`, inMilliseconds(since));
-    printRatio("  plan --from", inMilliseconds(from), medianRatio(since, from), 1.5);
+    printPaired("  plan --from", inMilliseconds(from), [since, from], 1.5);
   }
   removed(repository);
 }
@@ -287,7 +276,7 @@ async function measureLargeCluster(): Promise<void> {
     "-o",
     join(mkdtempSync(join(directory, "import-")), "cluster.mesos"),
   ];
-  await compare("import of 10,000 nodes", 1, (build) => mesosc(build, ...words(build)));
+  await compare("import of 10,000 nodes", 3, (build) => mesosc(build, ...words(build)));
   printMemory("  peak memory", 500, ...words(current));
   for (const { out } of [previous, current]) removed(out);
 }

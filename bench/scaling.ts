@@ -5,7 +5,7 @@ import { dirname, join } from "node:path";
 import { current, firstCompile, inMilliseconds, mesosc, project, removed, scratch, writeInventory } from "./builds.ts";
 import { measureOpening } from "./editor.ts";
 import { inventoryOf } from "./inventory.ts";
-import { alternate, medianRatio, peakMemory, printRatio, printRow, time } from "./measure.ts";
+import { alternate, peakMemory, printRatio, printRow, time, printPaired } from "./measure.ts";
 import { sized } from "./size.ts";
 
 const agents = 2_000;
@@ -44,7 +44,7 @@ async function compareInputs(
 ): Promise<void> {
   const times = await alternate(7, { baseline: () => measure(baseline), own: () => measure(input) });
   printRow(title, inMilliseconds(times.baseline));
-  printRatio(`  ${name}`, inMilliseconds(times.own), medianRatio(times.own, times.baseline), 1.3);
+  printPaired(`  ${name}`, inMilliseconds(times.own), [times.own, times.baseline], 1.3);
 }
 
 /** In bytes. The plan adds one agent, which changes every firewall. */
