@@ -1,4 +1,4 @@
-// Runs the manual's golden tests with node:test and with Vitest, in a project that depends on the build in dist/.
+// Runs the manual's golden test with node:test and with Vitest, in a project that depends on the build in dist/.
 import { mkdirSync, readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -17,7 +17,8 @@ test.each(["node --test", "npx vitest"])(
     mkdirSync(join(folder, "node_modules"));
     symlinkSync(root, join(folder, "node_modules/mesosc"));
     symlinkSync(join(root, "node_modules/vitest"), join(folder, "node_modules/vitest"));
-    await followPage(page, { folder });
+    const runner = start === "npx vitest" ? '"vitest"' : '"node:test"';
+    await followPage(page.replace('from "node:test"', `from ${runner}`), { folder });
     const [command = ""] = new RegExp(`(?<=\`)${start} [^\`]+`).exec(page) ?? [];
     const local = command.replace("npx vitest", "node node_modules/vitest/vitest.mjs");
     const runTest = (): Promise<string> => runInBash(`${local}; echo "exit $?"`, { folder });
