@@ -73,15 +73,17 @@ framework chronos on z3 {
 
 export const readmeVersions = { ...contractVersions, mesos: clusterdVersion };
 
-/** The README's Mesos cluster, with the addresses and the number of agents of the scenarios. Its firewall admits the controller. */
+/** The README's Mesos cluster, with Marathon, and with the scenarios' addresses and agents. Its firewall admits the controller. */
 export function readmeCluster(): string {
   const readme = readFileSync(join(import.meta.dirname, "../../../README.md"), "utf8");
   const [, source = ""] = /```mesos\n(# file: cluster\.mesos\n[^]*?)```/.exec(readme) ?? [];
   assert.ok(source.includes(`mesos = ${readmeVersions.mesos}`));
+  const marathon = "framework marathon on m[1..2] { mesos_user = nobody }";
   return source
     .replaceAll(/ *#.*/g, "")
+    .replace(/versions \{ \S+ = \S+/, `$&  marathon = ${readmeVersions.marathon}`)
     .replace("packaging = tarball  version = 3.9.7", installations.tarball)
     .replace(/node m\[.*/, `node m[1..3] at ${network}.[1..3]`)
     .replace(/node a\[.*/, `node a[1..2] at ${network}.[4..5]`)
-    .replace("10.9.0.0/24", controllerAddress);
+    .replace(/^client operators at \S+ (.*)\]/m, `${marathon}\nclient operators at ${controllerAddress} $1, marathon]`);
 }
