@@ -20,24 +20,23 @@ client \${6:app} at $7 { zk = main/\${6:app} }
 client operators at $8 { uses = [main] }$0`,
   },
   {
-    label: "cluster with Mesos and Marathon",
+    label: "cluster with Mesos",
     documentation:
-      "Three masters with ZooKeeper, agents, and Marathon, behind a firewall. After each `at`, write the addresses of the nodes, such as `10.0.0.[11..13]`, or the network of the operators, such as `10.9.0.0/24`.",
+      "Three masters with ZooKeeper, and agents, behind a firewall. After each `at`, write the addresses of the nodes, such as `10.0.0.[11..13]`, or the network of the operators, such as `10.9.0.0/24`.",
     snippet: `cluster \${1:prod} {
   os = \${2:debian12}
   firewall = nftables
-  versions { mesos = \${3:1.11.0-0.9.0}  marathon = \${4:1.9.109} }
+  versions { mesos = \${3:1.11.0-0.9.0} }
 }
 
-node \${5:m}[\${6:1..3}] at $7
-node \${8:a}[\${9:1..3}] at $10
+node \${4:m}[\${5:1..3}] at $6
+node \${7:a}[\${8:1..3}] at $9
 
-ensemble main on \${5:m}* { packaging = tarball  version = 3.9.7 }
-masters on \${5:m}*
-agents on \${8:a}*
-framework marathon on \${5:m}[1..2] { mesos_user = nobody }
+ensemble main on \${4:m}* { packaging = tarball  version = 3.9.7 }
+masters on \${4:m}*
+agents on \${7:a}*
 
-client operators at $11 { uses = [main, masters, agents, marathon, tasks] }$0`,
+client operators at $10 { uses = [main, masters, agents, tasks] }$0`,
   },
 ];
 

@@ -10,7 +10,7 @@ type Writer = ReturnType<typeof createWriter>;
 const readme = readFileSync(new URL("../../../../README.md", import.meta.url), "utf8");
 const [ensemble = "", mesos = ""] = [...readme.matchAll(/```mesos\n([^`]*)```/g)].map(([, text]) => text);
 
-const [ensembleStarter, mesosStarter] = ["cluster with a ZooKeeper ensemble", "cluster with Mesos and Marathon"];
+const [ensembleStarter, mesosStarter] = ["cluster with a ZooKeeper ensemble", "cluster with Mesos"];
 
 async function declareOperators(writer: Writer, uses: string): Promise<void> {
   writer.moveTo(/$/, "\n");
@@ -28,10 +28,10 @@ const steps: Readonly<Record<string, readonly [example: string, write: (writer: 
     mesos,
     (writer) =>
       writer.complete(mesosStarter, {
-        7: "192.0.2.[11..13]",
-        9: "1..20",
-        10: "192.0.2.[21..40]",
-        11: "198.51.100.0/24",
+        6: "192.0.2.[11..13]",
+        8: "1..20",
+        9: "192.0.2.[21..40]",
+        10: "198.51.100.0/24",
       }),
   ],
   "ensemble-steps": [
@@ -67,8 +67,6 @@ const steps: Readonly<Record<string, readonly [example: string, write: (writer: 
       await writer.complete("firewall", { 0: "nftables" });
       writer.moveTo(/nftables/, "\n  ");
       await writer.complete("mesos", { 0: "1.11.0-0.9.0" });
-      writer.moveTo(/0\.9\.0 \}/, "\n  ");
-      await writer.complete("marathon", { 0: "1.9.109" });
       writer.moveTo(/$/, "\n");
       await writer.complete("masters", { 0: "m*" });
       await writer.fix("Declare `node m[1..3] at …`");
@@ -78,12 +76,7 @@ const steps: Readonly<Record<string, readonly [example: string, write: (writer: 
       await writer.complete("node", { 1: "a[1..20]", 0: "192.0.2.[21..40]" });
       writer.moveTo(/$/, "\n");
       await writer.complete("agents", { 0: "a*" });
-      writer.moveTo(/$/, "\n");
-      await writer.complete("framework", { 0: "m[1..2]" });
-      writer.moveTo(/framework.*/, " {}");
-      writer.moveTo(/framework.*\{/);
-      await writer.complete("mesos_user", { 0: "nobody" });
-      await declareOperators(writer, "main, masters, agents, marathon, tasks");
+      await declareOperators(writer, "main, masters, agents, tasks");
     },
   ],
 };
