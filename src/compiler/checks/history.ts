@@ -66,6 +66,7 @@ export function chooseEarlierState(
   const unreadable: History[] = [];
   for (const candidate of own) {
     const history = { ...candidate, ...candidate.recover?.(cluster, targets) };
+    if (leavesExample(history, cluster)) continue;
     if (history.problem === undefined) {
       const skipped = unreadable.map(
         ({ problem }) => `a different earlier state was compared, because ${problem?.message}`,
@@ -80,6 +81,12 @@ export function chooseEarlierState(
 /** A compile for addresses that are reserved for documentation was never deployed. */
 export function isExampleCompile({ origin, record }: History): boolean {
   return origin?.kind === "last compile" && areExampleAddresses(record?.nodes.map(({ address }) => address) ?? []);
+}
+
+/** A snapshot with those addresses still serves as a golden test, until the user enters real ones. */
+function leavesExample({ origin, record }: History, { nodes }: Cluster): boolean {
+  const wasExample = areExampleAddresses(record?.nodes.map(({ address }) => address) ?? []);
+  return origin?.kind === "snapshot" && wasExample && !areExampleAddresses(nodes.map(({ address }) => address?.text));
 }
 
 /** A state with the cluster's name applies even if no host remains, because that is the change that loses the most. */

@@ -57,7 +57,7 @@ export const init: CliCommand = {
     }
     const shown = escapeControls(file);
     const next = isProduction ? `mesosc certs ${shown} && mesosc apply ${shown}` : `mesosc compile ${shown} -o out/`;
-    cli.stderr.write(`${warningLines}created ${shown}; review its hosts and clients, then run: ${next}\n`);
+    cli.stderr.write(`${warningLines}created ${shown}; review its name, hosts and clients, then run: ${next}\n`);
     return 0;
   },
 };
