@@ -5,6 +5,7 @@ import { formatInstant } from "../../../support/instant.ts";
 import { isObject, parseJson } from "../../../support/json.ts";
 import { formatAgo } from "../../backup/amounts.ts";
 import type { HostReport } from "./host-report.ts";
+import { stateOfHolder, type HolderState } from "./lock-holder.ts";
 import type { HistoryEntry, Unfinished } from "../status.ts";
 
 /** As in the executor: after these times, a lock has expired, and a restart isn't resumed. */
@@ -85,7 +86,9 @@ export function disruptionsIn(reports: Reports, history: readonly HistoryEntry[]
 
 interface Lock {
   readonly node: string;
+  /** `USER@HOST:PID` */
   readonly holder: string;
+  readonly holderState: HolderState;
   /** The seconds since its holder was last active on that host. */
   readonly age: number;
   /** The time of that activity, in seconds since 1970. */
@@ -96,40 +99,51 @@ function locksIn(reports: Reports): readonly Lock[] {
   return [...reports].flatMap(([node, report]) =>
     report.after("locked").map((line) => {
       const [, holder = "", age] = line.split(" ");
-      return { node, holder: holder.replace(/\/.*/, ""), age: Number(age), renewed: report.now - (Number(age) || 0) };
+      return {
+        node,
+        holder: holder.replace(/\/.*/, ""),
+        holderState: stateOfHolder(holder),
+        age: Number(age),
+        renewed: report.now - (Number(age) || 0),
+      };
     }),
   );
 }
+
+const lockAdvice: Readonly<Record<HolderState, string>> = {
+  running: "That run is still in progress on this machine.",
+  exited: "That run has exited, so the next run on this machine takes the lock over.",
+  unknown: "If that run was killed, start the next one on the same machine, or add `--set unlock=true` to it.",
+};
 
 export function unfinishedIn(reports: Reports, history: readonly HistoryEntry[], now: number): readonly Unfinished[] {
   const commands = [...reports].flatMap(([node, report]) =>
     report.after("busy").map((line): Unfinished => ({ kind: "command", message: `On ${node}, ${line}` })),
   );
-  const held = [...groupBy(locksIn(reports), ({ holder }) => holder)].map(([holder, heldLocks]): Unfinished => {
+  const locks = locksIn(reports);
+  const held = [...groupBy(locks, ({ holder }) => holder)].map(([holder, heldLocks]): Unfinished => {
     const age = Math.min(...heldLocks.map((each) => each.age));
-    const advice =
-      age > leaseSeconds
-        ? "The next run takes it over."
-        : "If that run was killed, add `--set unlock=true` to the next one.";
+    const advice = age > leaseSeconds ? "The next run takes it over." : lockAdvice[heldLocks[0].holderState];
     const nodes = joinNames(heldLocks.map(({ node }) => node));
     return {
       kind: "lock",
       message: `${holder} holds the lock on ${nodes}, and was last active ${formatAgo(age)}. ${advice}`,
     };
   });
+  const mayBeRunning = locks.some(({ holderState }) => holderState !== "exited");
   const open = [false, true].flatMap((isMaintenance): readonly Unfinished[] => {
     // A stop or a start leaves nothing to resume: the services show its result. It doesn't end an unfinished restart either.
     const resumable = history.filter(({ command }) => command !== "stop" && command !== "start");
     const last = resumable.findLast(({ run }) => run.isMaintenance === isMaintenance && run.result !== "undone");
     if (last === undefined || last.run.result === "finished") return [];
     if (isMaintenance && now - Date.parse(last.run.time) > 1000 * resumeSeconds) return [];
-    return [{ kind: "run", message: describeOpenRun(last, held.length > 0) }];
+    return [{ kind: "run", message: describeOpenRun(last, mayBeRunning) }];
   });
   return [...held, ...commands, ...open];
 }
 
-function describeOpenRun({ run, command, remaining }: HistoryEntry, isLocked: boolean): string {
-  const state = run.result !== "started" ? `has ${run.result}` : isLocked ? "hasn't ended" : "was interrupted";
+function describeOpenRun({ run, command, remaining }: HistoryEntry, mayBeRunning: boolean): string {
+  const state = run.result !== "started" ? `has ${run.result}` : mayBeRunning ? "hasn't ended" : "was interrupted";
   const name = command || (run.isMaintenance ? "maintenance" : "rollout");
   const title = `The ${name} of ${formatTime(run.time)} by ${run.by} ${state}`;
   // The steps of a maintenance identify its command. Those of a rollout are mostly finished, and `--history` has them.
