@@ -1,6 +1,7 @@
 // The diagnostics about running services.
 import { declare } from "../../compiler/diagnostics/code.ts";
 import { formatList } from "../../compiler/diagnostics/wording.ts";
+import type { DefaultVariable } from "./hosts/inherited-variables.ts";
 
 export const agentUnknown = declare<{ readonly agent: string }>({
   code: "agent-unknown",
@@ -304,6 +305,8 @@ export interface DifferenceData {
   readonly source?: string | undefined;
   /** Set if the files on the host have changed since the service started. */
   readonly when?: "until-restart" | "after-restart" | undefined;
+  /** Set if the running value comes from systemd's own environment. */
+  readonly inheritedFrom?: DefaultVariable | undefined;
 }
 
 export const masterUnreachable = declare<{ readonly service: string; readonly node: string; readonly why: string }>({
@@ -340,12 +343,15 @@ export const serviceDiffers = declare<DifferenceData>({
   title: "service out of sync with the cluster file",
   why: `The service runs a different version, or has a different setting, from the one in the cluster file. Either a change wasn't rolled out, the service wasn't restarted afterward, or the files on the host were edited (drift).
 
-\`mesosc plan\` shows how to roll out the cluster file. If the running configuration is the correct one, update the cluster file instead.`,
+\`mesosc plan\` shows how to roll out the cluster file. If the running configuration is the correct one, update the cluster file instead.
+
+A variable in systemd's own environment reaches every service, so neither a restart nor a rollout removes it. Declare it in the role's \`environment\`, or as the option that it stands for, and run \`mesosc apply\`. To remove it instead, delete it from \`DefaultEnvironment\` and run \`systemctl daemon-reload\`, or run \`systemctl unset-environment NAME\`. Then run \`mesosc restart\`.`,
   bad: "agents on a* { gc_delay = 2days }",
   good: ["}", "}  # mesosc: allow service-differs a1 keeps its sandboxes until the audit"],
   message: ({ service, node, when, ...values }) =>
     `${when === undefined ? "" : `${times[when]}, `}${service} on ${node} runs with ${describeDifference(values)}`,
   label: ({ when, ...values }) => `${when === undefined ? "" : `${times[when]}: `}${describeDifference(values)}`,
+  help: describeInheritance,
 });
 
 const times = { "until-restart": "until it restarts", "after-restart": "after a restart" } as const;
@@ -363,6 +369,16 @@ function describeDifference(difference: Omit<DifferenceData, "service" | "node">
   if (running === "") return `${name} without ${expected}`;
   if (written === undefined || written === "") return `${name} ${running}, which isn't in the cluster file`;
   return `${name} ${running}, not ${expected}`;
+}
+
+function describeInheritance({ inheritedFrom, written, source }: DifferenceData): string | undefined {
+  if (inheritedFrom === undefined) return undefined;
+  const { name, file } = inheritedFrom;
+  const origin =
+    file === undefined ? "its own environment, as after `systemctl set-environment`" : `DefaultEnvironment in ${file}`;
+  const isDeclared = written !== undefined && source === undefined;
+  const remedy = isDeclared ? "Run `mesosc apply`" : "Declare it in the cluster file, and run `mesosc apply`";
+  return `systemd passes ${name} to every service from ${origin}, so a restart doesn't remove it. ${remedy}`;
 }
 
 export const serviceDisabled = declare<{ readonly service: string; readonly node: string }>({
@@ -496,6 +512,6 @@ If other servers commit the request, check this server's load and its connection
   label: ({ seconds }) => `a write didn't commit within ${seconds} s; see \`mesosc explain writes-stalled\``,
 });
 
-function withRemedy(text: string, remedy: string | undefined): string {
+export function withRemedy(text: string, remedy: string | undefined): string {
   return remedy === undefined ? text : `${text}; ${remedy}`;
 }

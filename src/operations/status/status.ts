@@ -6,6 +6,7 @@ import { counterCodes, type CounterData } from "./counter-codes.ts";
 import { dataDiverged, type DivergenceData } from "./codes.ts";
 import type { ServiceRecord } from "../../compiler/record/record.ts";
 import type { BackupListing, UnknownListing } from "../backup/listing.ts";
+import type { InheritedSetting } from "./hosts/inherited-variables.ts";
 import type { Samples } from "./probe/counter-sample.ts";
 import type { PresentedCertificate } from "./probe/presented-certificates.ts";
 import type { ProbeResult } from "./probe/probe-result.ts";
@@ -23,6 +24,8 @@ export interface ServiceStatus {
   readonly changes: readonly Change[];
   /** The differences that would remain after a restart. Undefined without collected files, or if the service is disabled. */
   readonly next?: readonly Change[] | undefined;
+  /** The running settings that come from systemd's own environment. `next` has only the service's files, so it lacks them. */
+  readonly inherited?: readonly InheritedSetting[] | undefined;
   /** Undefined unless the service has scheduled backups, and the collector ran on its host. */
   readonly backups?: BackupListing | UnknownListing | undefined;
   /** Set for a ZooKeeper server that is down, and has logged that its data is corrupt. */

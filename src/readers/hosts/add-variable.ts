@@ -163,7 +163,7 @@ function wordsIn(text: string): readonly string[] {
 }
 
 /** `MESOS_WORK_DIR` is the option `work_dir`. */
-const optionOfVariable = memoizeByText((target: DaemonTarget, name): string | undefined => {
+export const optionOfVariable = memoizeByText((target: DaemonTarget, name): string | undefined => {
   const { environmentPrefix, freeVariables, options } = target;
   const known = options.values().find(({ environment }) => environment === name);
   if (known !== undefined) return known.name;

@@ -323,6 +323,16 @@ collect_units() (
   fi
 )
 
+# The variables that systemd passes to every service, without their values. Each is followed by the file that sets it, if any.
+collect_default_environment() (
+  has_systemd || return 0
+  timeout 10 systemctl show-environment 2>/dev/null | sed -n 's/^\([[:alnum:]_]*\)=.*/\1/p' | while read -r name; do
+    file=$(grep -slE "^[[:space:]]*DefaultEnvironment[[:space:]]*=(.*[[:space:]])?[\"']?$name=" /etc/systemd/system.conf \
+      /usr/lib/systemd/system.conf.d/*.conf /run/systemd/system.conf.d/*.conf /etc/systemd/system.conf.d/*.conf | tail -n 1)
+    printf '%s\n' "$name $file"
+  done >default-environment
+)
+
 # Files that start daemons under other service names or outside the init system: rc.local, cron, runit and supervisor.
 collect_launchers() (
   grep -lE 'zookeeper|zkServer|mesos|marathon|chronos' /etc/rc.local /etc/rc.d/rc.local \
@@ -614,6 +624,7 @@ main() {
   collect_processes
   collect_containers
   collect_units
+  collect_default_environment
   collect_launchers
   collect_drift
   collect_bundles

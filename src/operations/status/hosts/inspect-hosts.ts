@@ -30,6 +30,7 @@ import { collectedCertificates } from "../probe/presented-certificates.ts";
 import { withDeployed } from "../probe/deployed-service.ts";
 import { isOwnScript } from "./compare-files.ts";
 import { differencesIn } from "../problems/find-problems.ts";
+import { inheritedSettings } from "./inherited-variables.ts";
 import { backupProblems } from "./inspect-backups.ts";
 import type { CollectedHost, CollectedHosts } from "./read-hosts.ts";
 import { hostNameIn, servicesOf, type LiveService, type TlsIdentity } from "../probe/service.ts";
@@ -107,7 +108,8 @@ interface HostFiles extends Pick<CollectedHosts, "hosts"> {
 function inspectService(service: LiveService, files: HostFiles, hostName: HostName): ServiceStatus {
   const { node, desired, member } = service;
   const { target } = member.role;
-  const isStopped = files.hosts.get(node.name)?.stopped.has(desired.program) === true;
+  const host = files.hosts.get(node.name);
+  const isStopped = host?.stopped.has(desired.program) === true;
   const probe: ProbeResult = { ...emptyProbeResult, state: isStopped ? "down" : "unknown" };
   const recordIn = (services: ServicesByNode): ServiceRecord | undefined =>
     services.get(node.name)?.find((each) => isSameService(each, desired));
@@ -128,6 +130,7 @@ function inspectService(service: LiveService, files: HostFiles, hostName: HostNa
     notKnown: running.release === undefined ? ["release", ...secrets] : secrets,
     changes: changesFrom(running),
     next: starting === undefined ? undefined : changesFrom(starting),
+    inherited: starting && inheritedSettings(host?.defaultVariables ?? [], running, starting, target),
   };
 }
 

@@ -24,6 +24,7 @@ import type { ClusterRecord, FileDigests } from "../../../compiler/record/record
 import type { Targets } from "../../../compiler/targets/target.ts";
 import { collectedBundles, type CollectedBundles } from "./compare-bundles.ts";
 import { collectedDigests, driftedOn, uncomparedServices, type DriftedFile } from "./compare-files.ts";
+import { defaultVariablesIn, type DefaultVariable } from "./inherited-variables.ts";
 import { collectedBackups, type CollectedBackups } from "./inspect-backups.ts";
 import { collectedChains, type CollectedChains } from "../probe/presented-certificates.ts";
 import { hasAllProcesses } from "../../../readers/hosts/processes/stopped-daemons.ts";
@@ -45,6 +46,7 @@ export interface CollectedHost {
   /** Files that take precedence over a service's generated files. */
   readonly winning: readonly (OverridingFile & { readonly service: string })[];
   readonly drifted: readonly DriftedFile[];
+  readonly defaultVariables: readonly DefaultVariable[];
   /** See `uncomparedServices`. */
   readonly uncompared: readonly string[];
   /** See `unlistedScripts`. */
@@ -114,6 +116,7 @@ export async function readHosts(
       outdated: outdatedFiles(host),
       winning,
       drifted,
+      defaultVariables: defaultVariablesIn(files),
       uncompared: tree === undefined ? [] : uncomparedServices(tree, files),
       unlisted: unlistedScripts(files),
       files:

@@ -2,7 +2,7 @@
 import { describe } from "../../../compiler/diagnostics/describe.ts";
 import { escapeControls } from "../../../compiler/diagnostics/escape-controls.ts";
 import { joinNames } from "../../../compiler/link/names/collapse-ranges.ts";
-import { serviceDown, statusUnknown, type DifferenceData } from "../codes.ts";
+import { serviceDown, statusUnknown, withRemedy, type DifferenceData } from "../codes.ts";
 import { position } from "../../../compiler/text/line-column.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { isHealthy, type Problem, type ServiceStatus } from "../status.ts";
@@ -59,9 +59,9 @@ function lineOf({ status, diagnostic }: Problem): Line {
   const hasCause = status?.probe.state === "unknown" && (status.diagnosis?.cause ?? "unknown") !== "unknown";
   const isReplaced = hasCause && diagnostic.code.code === statusUnknown.code;
   const data = isReplaced ? { ...(diagnostic.data as object), remedy: undefined } : diagnostic.data;
-  const { label, message } = describe({ ...diagnostic, data });
+  const { label, message, help } = describe({ ...diagnostic, data });
   const { source, start } = diagnostic.span;
   const { node, service = "" } = diagnostic.data as Partial<DifferenceData>;
-  const text = escapeControls(node === undefined ? message : (label ?? message));
+  const text = escapeControls(withRemedy(node === undefined ? message : (label ?? message), help));
   return { node, service, text, place: `${source.name}:${String(position(source, start).line)}` };
 }

@@ -1,7 +1,7 @@
 // The output of `mesosc status --format json`. `npm run generate` derives its JSON Schema from these types.
 import { describe } from "../../../compiler/diagnostics/describe.ts";
 import { fileRange, type FileRange } from "../../../compiler/diagnostics/file-range.ts";
-import type { DifferenceData } from "../codes.ts";
+import { withRemedy, type DifferenceData } from "../codes.ts";
 import type { CounterData } from "../counter-codes.ts";
 import { scheduleJson, type ScheduleJson } from "../../backup/backups-json.ts";
 import { formatInstant } from "../../../support/instant.ts";
@@ -243,11 +243,11 @@ function counterJson({ value, threshold, isPast = false, cause, remedy }: Counte
 function problemJson(problem: Problem): ProblemJson {
   const { diagnostic } = problem;
   const violation = readThresholdViolation(problem);
-  const { code, message } = describe(diagnostic);
+  const { code, message, help } = describe(diagnostic);
   const { name, running, written, when } = diagnostic.data as Partial<DifferenceData>;
   return {
     code,
-    message,
+    message: withRemedy(message, help),
     ...(name === undefined ? {} : { name, running: running ?? null, written: written ?? null }),
     ...(when === undefined ? {} : { when }),
     ...(violation && { counter: counterJson(violation) }),

@@ -9,6 +9,7 @@ import { isAddress, isList, isRecordText, isServerList, printRecordValue } from 
 import { leaderMissing, serviceDiffers, serviceDown, statusUnknown, type DifferenceData } from "../codes.ts";
 import { isSameSetting, printSettingName } from "../../../readers/records/setting-name.ts";
 import { withHiddenValues } from "../../plan/changes/hidden-values.ts";
+import type { DefaultVariable } from "../hosts/inherited-variables.ts";
 import { isRecognized } from "../probe/probe-result.ts";
 import { frameworkProblems, registeredAgents } from "../members/registrations.ts";
 import { findRunningMembers } from "../members/running-members.ts";
@@ -82,11 +83,21 @@ export function ownProblems(status: ServiceStatus): readonly Diagnostic[] {
  *     3000      2000    "until it restarts, zookeeper on z1 runs with tickTime 3000, not 2000 …"
  *     2000      4000    "after a restart, zookeeper on z1 runs with tickTime 4000, not 2000 …"
  *     3000      4000    both of the last two messages
+ *
+ * An inherited setting is in no file of the service, but a restart doesn't change it.
  */
-export function differencesIn({ service, changes, next = changes }: ServiceStatus): readonly Diagnostic[] {
-  const found = changes.map((change) => difference(service, change, isIn(next, change) ? undefined : "until-restart"));
+export function differencesIn(status: ServiceStatus): readonly Diagnostic[] {
+  const { service, changes, next = changes, inherited = [] } = status;
+  const variableOf = (change: Change): DefaultVariable | undefined =>
+    inherited.find((each) => isSameSetting(each, change))?.variable;
+  const found = changes.map((change) => {
+    const inheritedFrom = variableOf(change);
+    if (inheritedFrom !== undefined) return difference(service, change, { inheritedFrom });
+    return difference(service, change, { when: isIn(next, change) ? undefined : "until-restart" });
+  });
   for (const change of next) {
-    if (!isIn(changes, change)) found.push(difference(service, change, "after-restart"));
+    if (!isIn(changes, change) && variableOf(change) === undefined)
+      found.push(difference(service, change, { when: "after-restart" }));
   }
   return found;
 }
@@ -96,7 +107,11 @@ function isIn(changes: readonly Change[], change: Change): boolean {
   return changes.some((other) => isSameSetting(other, change) && printed(other.before) === printed(change.before));
 }
 
-function difference({ node, desired, member }: LiveService, change: Change, when: DifferenceData["when"]): Diagnostic {
+function difference(
+  { node, desired, member }: LiveService,
+  change: Change,
+  details: Pick<DifferenceData, "when" | "inheritedFrom">,
+): Diagnostic {
   const { span = member.span, source } = sourceOf(member, desired, change);
   const name = printSettingName(change, member.role.target);
   const data = {
@@ -105,7 +120,7 @@ function difference({ node, desired, member }: LiveService, change: Change, when
     name,
     ...shownValues(withHiddenValues(change, member)),
     source,
-    when,
+    ...details,
   };
   return diagnose(serviceDiffers, span, data);
 }

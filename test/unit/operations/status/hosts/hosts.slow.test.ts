@@ -153,6 +153,30 @@ test("reports services that are stopped, or that started before their files chan
   expect(results).toMatch(/^a3 +mesos-slave +gc_delay 3days → 2days /m);
 });
 
+test("names the source of a variable that a restart wouldn't remove", async () => {
+  const { write, run } = await deployed(cluster.replace("gc_delay = 2days", "environment { TEAM = ads }"));
+  const master = "--master=zk://10.0.0.1:2181,10.0.0.2:2181,10.0.0.3:2181/mesos";
+  const options = "--attributes=rack:a;zone:b --hostname=10.0.1.1 --ip=10.0.1.1 --systemd_enable_support=false";
+  const words = ["/usr/sbin/mesos-slave", master, ...options.split(" "), "--work_dir=/var/lib/mesos"];
+  write("a1/mesosc/processes/7", words.map((word) => `${word}\0`).join(""));
+  write("a1/mesosc/environments/7", "ULIMIT=-n 16384\0GLOG_v=1\0GLOG_logbufsecs=0\0MESOS_GC_DELAY=3days\0TEAM=old\0");
+  write("a1/mesosc/services", "7 mesos-slave\n");
+  write("a1/mesosc/default-environment", "GLOG_v /etc/systemd/system.conf\nMESOS_GC_DELAY \nTEAM \nPATH \n");
+  const lines = details(await run("status", "c.mesos", "--from", "nodes"));
+  expect(lines).toHaveLength(4);
+  expect(lines).toEqual(
+    expect.arrayContaining([
+      expect.stringMatching(
+        /slave environment GLOG_v 1, .*DefaultEnvironment in \/etc\/systemd\/system.conf.*Declare it/,
+      ),
+      expect.stringMatching(/slave gc_delay 3days, .*MESOS_GC_DELAY .*`systemctl set-environment`.*Declare it/),
+      expect.stringContaining("until it restarts: environment GLOG_logbufsecs 0"),
+      // The service's own files override systemd's value.
+      expect.stringContaining("until it restarts: environment TEAM old, not ads"),
+    ]),
+  );
+});
+
 test.each([
   ["chronos", "2.4.0", "org.apache.mesos.chronos.scheduler.Main", 'zk_path = "/chronos"', "-Xmx512m"],
   [
