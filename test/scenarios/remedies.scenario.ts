@@ -3,13 +3,15 @@ import { expect } from "vitest";
 import { leaderOf } from "../e2e/boot/zookeeper.ts";
 import { quickJava } from "../helpers/java.ts";
 import { unwrapped } from "../helpers/status-output.ts";
-import { assertSucceeded, untilServing } from "./harness/assertions.ts";
-import { clusterFile, nodeRange } from "./harness/cluster-files.ts";
-import { shell, waitFor } from "./harness/hosts.ts";
-import { scenario } from "./harness/scenario.ts";
+import { assertNoOutage, assertSucceeded, untilServing } from "./harness/assertions.ts";
+import type { Result } from "./harness/checkout.ts";
+import { clusterFile, installations, nodeRange } from "./harness/cluster-files.ts";
+import { firstToStop, shell, waitFor } from "./harness/hosts.ts";
+import { scenario, type Scenario, type Setup } from "./harness/scenario.ts";
 
 const ssh = '--ssh-config "$SSH_CONFIG"';
-const settings = `environment { JAVA_TOOL_OPTIONS = "${quickJava}" }  backup { to = "/backup" }`;
+const declared = `environment { JAVA_TOOL_OPTIONS = "${quickJava}" }`;
+const settings = `${declared}  backup { to = "/backup" }`;
 const baseline = clusterFile({ settings });
 
 scenario("two of three servers can't parse an edited setting, and a backup fails", { baseline }, async (run) => {
@@ -81,4 +83,83 @@ scenario("status counts neither servers that would fail at a restart, nor dead h
   }
   for (const host of followers) await shell(host, "nft delete table inet cut");
   await untilServing(run, run.servers);
+});
+
+/** Runs a command of mesosc, and joins the lines of its output. */
+async function mesosc({ checkout }: Scenario, command: string): Promise<Result> {
+  const { exit, output } = await checkout.run(`${command} ${ssh}`);
+  return { exit, output: output.replaceAll(/\s+/g, " ") };
+}
+
+const fromPackage: Setup = {
+  baseline: clusterFile({ installation: installations.debian, settings: declared }),
+  acls: "shared",
+};
+
+const startByHand = "systemctl stop zookeeper; /usr/share/zookeeper/bin/zkServer.sh start </dev/null >/dev/null 2>&1";
+
+scenario("a server was started by hand", fromPackage, async (run) => {
+  const { z1, z2 } = run.hosts;
+  await shell(z1, startByHand);
+  await untilServing(run, run.servers);
+
+  await shell(z2, "systemctl stop zookeeper");
+  expect
+    .soft((await mesosc(run, "mesosc status --ssh")).output)
+    .toMatch(/keep it running, because the quorum needs it/);
+  const needed = (await mesosc(run, "mesosc apply --yes")).output;
+  const [, repair = "false"] = /Keep that process running.* Run `([^`]+)`/.exec(needed) ?? [];
+  assertSucceeded(await mesosc(run, `${repair} --yes`));
+
+  const { output } = await mesosc(run, "mesosc status --ssh");
+  expect.soft(output).not.toContain("isn't enabled");
+  const [, kill = "false", pid, start] = /run `(kill (\d+))` on z1, and then run `([^`]+)`/.exec(output) ?? [];
+  const advice = new RegExp(`PID ${pid} .* Stop that process, on this host only, and run \`${start}\``);
+  expect.soft((await mesosc(run, "mesosc apply --yes")).output).toMatch(advice);
+  await shell(z1, kill);
+  assertSucceeded(await mesosc(run, `${start} --yes`));
+  assertSucceeded(await mesosc(run, "mesosc status --ssh"));
+  assertSucceeded(await mesosc(run, "mesosc apply --yes"));
+  assertNoOutage(run);
+});
+
+scenario("all servers were started by hand", fromPackage, async (run) => {
+  for (const host of run.servers) {
+    await shell(host, startByHand);
+    await untilServing(run, run.servers);
+  }
+  const { output } = await mesosc(run, "mesosc status --ssh");
+  for (const host of run.servers) {
+    const advice = new RegExp(`on one host at a time, run \`(kill \\d+)\` on ${host.name}, and then run \`([^\`]+)\``);
+    const [, kill = "false", start] = advice.exec(output) ?? [];
+    await shell(host, kill);
+    assertSucceeded(await mesosc(run, `${start} --yes`));
+  }
+  assertSucceeded(await mesosc(run, "mesosc status --ssh"));
+  assertNoOutage(run);
+});
+
+// Every booted host has JAVA_TOOL_OPTIONS in its DefaultEnvironment.
+scenario("systemd passes variables to the servers, and the rollout that declares them is killed", {}, async (run) => {
+  const { z1 } = run.hosts;
+  await shell(z1, "systemctl set-environment JDK_JAVA_OPTIONS=-Dteam=ads");
+  assertSucceeded(await mesosc(run, "mesosc restart zookeeper z1 --yes"));
+  const { output } = await mesosc(run, "mesosc status --ssh");
+  expect
+    .soft(output)
+    .toMatch(/JAVA_TOOL_OPTIONS to every service from DefaultEnvironment in \S+\/java.conf, .* Declare it/);
+  expect.soft(output).toMatch(/JDK_JAVA_OPTIONS to every service from .* `systemctl set-environment`/);
+  expect.soft(output).not.toContain("until it restarts");
+
+  await shell(z1, "systemctl unset-environment JDK_JAVA_OPTIONS");
+  const rollout = run.checkout.rollOut(clusterFile({ settings: declared }));
+  await firstToStop(run.servers);
+  rollout.kill();
+  await rollout;
+  await untilServing(run, run.servers);
+  const interrupted = (await mesosc(run, "mesosc status --ssh")).output;
+  expect.soft(interrupted).toContain("the next run on this machine takes the lock over");
+  expect.soft(interrupted).not.toContain("unlock");
+  assertSucceeded(await mesosc(run, "mesosc apply --yes"));
+  assertSucceeded(await mesosc(run, "mesosc status --ssh"));
 });

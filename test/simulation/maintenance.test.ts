@@ -57,6 +57,10 @@ const cases: Readonly<Record<string, readonly Row[]>> = {
     [{ maintain: "stop zookeeper" }, 0, "", { review: { steps: [{ details: [interruptsMasters] }] } }],
     [{ maintain: "start zookeeper" }, 0, "Started"],
   ],
+  "a start succeeds although another server was started by hand": [
+    deployed(ensemble(3)),
+    [{ maintain: "start z2", startedByHand: ["z1"], stopped: ["z2"], after: 30 }, 0, "Started zookeeper on z2"],
+  ],
   "a finished restart starts afresh, and the leader goes last": [
     deployed(ensemble(3)),
     [reboot, 0, "Rebooted z2, z3 and z1."],

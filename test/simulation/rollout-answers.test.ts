@@ -22,6 +22,8 @@ interface Event {
   readonly hosts?: Readonly<Record<string, object>>;
   /** The hosts whose ZooKeeper server is stopped before the run. */
   readonly stopped?: readonly string[];
+  /** The hosts whose ZooKeeper server runs outside its service. */
+  readonly startedByHand?: readonly string[];
   /** The hosts on which ZooKeeper's files are edited before the run. */
   readonly edited?: readonly string[];
   /** The hosts' records get this `DB_PASSWORD` in plain text, as mesosc 0.11 stored it. */
@@ -1496,6 +1498,22 @@ const cases: Readonly<Record<string, Case>> = {
   "a refusal by the gate lists a full restart, without consent to an outage that has begun": [
     [deployed, { ...unconsenting, stopped: ["z1", "z2"], edited: ["z1", "z2"] }],
     { status: 2, changed: [], needs: ["full_restart=zookeeper"] },
+  ],
+  "a server that was started by hand is to be stopped, and its service started": [
+    [deployed, { ...reviewed, startedByHand: ["z1"], after: 30 }],
+    matching(/^(?!.*restart=).*Stop that process, on this host only, and run `mesosc start zookeeper z1`/s),
+  ],
+  "a server that was started by hand is to keep running while the quorum needs it": [
+    [deployed, { ...reviewed, startedByHand: ["z1"], stopped: ["z2"], after: 30 }],
+    matching(/Keep that process running, .* Run `mesosc start zookeeper z2`/),
+  ],
+  "the gate doesn't advise stopping a process that the quorum needs": [
+    [deployed, { source: changed, limit: ["z1"], startedByHand: ["z1"], stopped: ["z2"], after: 30 }],
+    refused("Keep that process running"),
+  ],
+  "a stopped server with the planned files is to be started": [
+    [deployed, { ...reviewed, stopped: ["z1"], after: 30 }],
+    saying("Run `mesosc start zookeeper z1`."),
   ],
   "a full restart during an outage needs no consent": [
     [deployed, { ...fullRestart, stopped: ["z1", "z2"] }],

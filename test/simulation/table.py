@@ -81,6 +81,11 @@ class Case:
         world.agents.set_frameworks(**event.get("frameworks", {}))
         for host in event.get("stopped", ()):
             world.host(host).service("zookeeper").stop()
+        for host in event.get("startedByHand", ()):
+            service = world.host(host).service("zookeeper")
+            files = service.process.files
+            service.kill()
+            service.launch(files, is_manual=True)
         for host in event.get("edited", ()):
             world.host(host).service("zookeeper").has_drift = True
         for name in ("z1", "z2", "z3") if "plainPassword" in event else ():

@@ -30,6 +30,7 @@ import { probeWrites, withWrites } from "./members/probe-writes.ts";
 import { testConnections, withConnections } from "./members/reachability.ts";
 import type { CollectedHosts } from "./hosts/read-hosts.ts";
 import { withRestartRisks, type RunPreflight } from "./hosts/restart-risks.ts";
+import { withUnmanagedRemedies } from "./hosts/unmanaged-daemons.ts";
 import type { TlsIdentity } from "./probe/service.ts";
 import type { ClusterStatus } from "./status.ts";
 
@@ -67,8 +68,9 @@ export interface HostAccess {
 export async function checkStatus(request: StatusRequest, source: StatusSource): Promise<AnnotatedStatus> {
   // The digests follow the other counters, because a server is only read again if those show mismatches.
   const observed = await withDigestMismatches(await observe(request, source), request.milliseconds);
+  const judged = withCounterProblems(withCertificateProblems(observed, request.now()));
   // Comments can allow any problem, so they are applied last.
-  return allowProblems(withCounterProblems(withCertificateProblems(observed, request.now())), request.policy.files);
+  return allowProblems(withUnmanagedRemedies(judged), request.policy.files);
 }
 
 async function observe(request: StatusRequest, source: StatusSource): Promise<ClusterStatus> {

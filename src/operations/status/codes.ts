@@ -434,23 +434,33 @@ Add the service to the cluster file, or stop it and remove it from the host.`,
   label: () => "isn't in the cluster file",
 });
 
-export const serviceUnmanaged = declare<{
+export interface UnmanagedData {
   readonly service: string;
   readonly node: string;
   readonly predecessor: string;
-}>({
+  readonly pid: string | undefined;
+  /** Whether the host is known to have the generated service from a finished rollout. */
+  readonly isDeployed: boolean;
+  readonly remedy?: string | undefined;
+}
+
+export const serviceUnmanaged = declare<UnmanagedData>({
   code: "service-unmanaged",
   severity: "warning",
   title: "daemon outside its service",
   why: `The daemon was started manually, by a service with a different name, by a supervisor, or in a container of its own. The generated service doesn't control it, and can't start while the daemon has its ports.
 
-After an import, this is expected: the first rollout hands the daemon over, as \`mesosc plan\` shows. If the host has been rolled out before, stop that daemon and start the service, on one host at a time.`,
+After an import, this is expected: the first rollout hands the daemon over, as \`mesosc plan\` shows. If the host has been rolled out before, stop that daemon, and run \`mesosc start SERVICE NODE\`, on one host at a time. \`mesosc status --ssh\` prints both commands if it runs as root, and if the other members have a quorum without that daemon.`,
   bad: "ensemble main on zk*",
   good: ["zk*", "zk*  # mesosc: allow service-unmanaged the first rollout is on Monday"],
-  message: ({ service, node, predecessor }) =>
-    `${service} on ${node} runs as ${predecessor}, outside the generated service`,
-  label: ({ predecessor }) => `runs as ${predecessor}`,
+  message: (data) => `${data.service} on ${data.node} ${describeUnmanaged(data)}, outside the generated service`,
+  label: describeUnmanaged,
+  help: ({ remedy }) => remedy,
 });
+
+function describeUnmanaged({ predecessor, pid }: UnmanagedData): string {
+  return `runs as ${predecessor}${pid === undefined ? "" : ` (PID ${pid})`}`;
+}
 
 export const serviceUnregistered = declare<{
   readonly service: string;

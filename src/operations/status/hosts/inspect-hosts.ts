@@ -214,8 +214,14 @@ function* problemsOf(status: ServiceStatus, host: CollectedHost): Iterable<Diagn
   }
   // A predecessor runs the daemon instead of the generated service: a unit with a different name, or a supervisor, for example.
   const { predecessor } = status.record;
-  if (predecessor !== undefined)
-    yield diagnose(serviceUnmanaged, member.span, { ...names, predecessor: describePredecessor(predecessor) });
+  if (predecessor !== undefined) {
+    yield diagnose(serviceUnmanaged, member.span, {
+      ...names,
+      predecessor: describePredecessor(predecessor),
+      pid: host.pids.get(desired.program),
+      isDeployed: host.deployed.has(desired.name) && !host.paused.has(desired.name),
+    });
+  }
   // A host that boots from insserv's list, /etc/init.d/.depend.start, skips the SysV scripts that aren't in it.
   const isSkippedAtBoot = status.record.init === "sysv" && host.unlisted.includes(desired.name);
   // Without `next`, no file on the host starts the service.

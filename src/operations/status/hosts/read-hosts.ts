@@ -1,5 +1,5 @@
 // Reads the deployed state of a cluster from the hosts' own files: collector archives, or a backup.
-import { createNodeFiles, type FileStore, type NodeFiles } from "../../../readers/hosts/files/node-files.ts";
+import { createNodeFiles, nameOf, type FileStore, type NodeFiles } from "../../../readers/hosts/files/node-files.ts";
 import { unlistedScripts } from "../../../readers/hosts/init/sysv.ts";
 import { runningProcesses } from "../../../readers/hosts/processes/processes.ts";
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
@@ -17,6 +17,7 @@ import { shortName } from "../../../readers/import/nodes/host-names.ts";
 import { importedRecord } from "../../../readers/import/imported-record.ts";
 import { addressesIn } from "../../../readers/import/nodes/node-facts.ts";
 import { findOverriding, type OverridingFile } from "../../../readers/import/report/overriding-files.ts";
+import { groupBy } from "../../../support/group-by.ts";
 import { memoize } from "../../../support/memoize.ts";
 import type { CheckedCluster, Node } from "../../../compiler/model/cluster.ts";
 import { recordOf } from "../../../compiler/record/record-of.ts";
@@ -33,6 +34,10 @@ import { hasAllProcesses } from "../../../readers/hosts/processes/stopped-daemon
 export interface CollectedHost {
   /** The target names of the daemons that are known not to be running. */
   readonly stopped: ReadonlySet<string>;
+  /** The process ID of each running daemon, by the name of its target. Omits a target with several processes. */
+  readonly pids: ReadonlyMap<string, string>;
+  /** The services that a rollout has deployed. Empty unless the collector ran as root. */
+  readonly deployed: ReadonlySet<string>;
   /** The kind of the unfinished run that has stopped a service, such as `restore`, by service. */
   readonly paused: ReadonlyMap<string, string>;
   /** The services that are down, and have logged that their data is corrupt. */
@@ -109,6 +114,8 @@ export async function readHosts(
     const overridden = [...winning, ...drifted].map(({ service }) => service);
     hosts.set(name, {
       stopped: stoppedDaemons(host, files, targets),
+      pids: daemonPids(host),
+      deployed: deployedServices(files),
       paused: markersIn(files, ".paused"),
       corrupt: new Set(files.read("/mesosc/corrupt")?.split("\n")),
       stops: markersIn(files, ".stopped"),
@@ -154,6 +161,20 @@ const records = "/var/lib/mesosc";
 function markersIn(files: NodeFiles, suffix: string): ReadonlyMap<string, string> {
   const names = files.list(records).filter((name) => name.endsWith(suffix));
   return new Map(names.map((name) => [name.slice(0, -suffix.length), files.read(`${records}/${name}`) ?? ""]));
+}
+
+function daemonPids({ daemons, colocated }: ImportedNode): CollectedHost["pids"] {
+  const byTarget = groupBy([...daemons, ...colocated], ({ target, process }) => process && target.name);
+  const pids = new Map<string, string>();
+  for (const [target, [{ process }, ...others]] of byTarget) {
+    if (process !== undefined && others.length === 0) pids.set(target, nameOf(process));
+  }
+  return pids;
+}
+
+function deployedServices(files: NodeFiles): CollectedHost["deployed"] {
+  const lists = files.list("/mesosc/deployed").filter((name) => name.endsWith(".files"));
+  return new Set(lists.map((name) => name.slice(0, -".files".length)));
 }
 
 function guardRefusals(files: NodeFiles): CollectedHost["refusals"] {

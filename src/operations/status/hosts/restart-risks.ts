@@ -34,6 +34,8 @@ export async function withRestartRisks(
   const problems: Problem[] = [];
   const services = status.services.map((each): ServiceStatus => {
     if (!isChecked(each)) return each;
+    if (each.record.predecessor !== undefined)
+      return { ...each, uncheckedRestart: "it runs outside the generated service" };
     if (!isManaged(each)) return { ...each, uncheckedRestart: "the generated service isn't enabled" };
     const { node, desired, member } = each.service;
     // A finding without a service means that the script has failed.

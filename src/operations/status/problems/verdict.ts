@@ -142,6 +142,18 @@ export function logsErrors(status: ServiceStatus): boolean {
   return isHealthy(status) !== false && status.diagnosis?.logged?.isPast === false;
 }
 
+/** Whether the other members are known to be a reliable quorum, so that this one can be stopped. */
+export function keepsQuorumWithout({ service: { member } }: ServiceStatus, { services }: ClusterStatus): boolean {
+  const members = services.filter(({ service }) => service.member.role === member.role);
+  const reliable = members.filter(
+    (each) => isHealthy(each) === true && !cannotVote(each) && !isAtRisk(each) && !hasUnexplainedErrors(each),
+  );
+  const counts = (entry: ServerEntry): boolean =>
+    entry.isVoter && entry.member !== member && reliable.some(({ service }) => service.member === entry.member);
+  const { configurations } = findRunningMembers(member.role, members);
+  return configurations.every((each) => each.countTolerated(each.entries.filter(counts)) >= 0);
+}
+
 function roleVerdict(role: Role, services: readonly ServiceStatus[], status: ClusterStatus): RoleVerdict {
   const running = findRunningMembers(role, services);
   const health = new Map(services.map((each) => [each.service.member, !cannotVote(each) && isHealthy(each)]));

@@ -7,7 +7,7 @@ After z1, z2 and z3 have restarted, `evaluate` fails if one of them is unhealthy
 from collections.abc import Mapping
 from dataclasses import replace
 
-from ..base.advice import flag
+from ..base.advice import flag, start_command
 from ..base.errors import RolloutError
 from ..base.wording import listed
 from ..cluster import lost_majority
@@ -15,6 +15,7 @@ from ..cluster.cluster import Cluster, ProbeResults
 from ..cluster.data_order import DataOrder
 from ..facts.probe_result import ProbeResult
 from ..gate.hosts import is_known_relapse
+from ..gate.port_holders import advice_to_stop
 from ..inputs.plan import Group
 from ..mesos.goal import require_no_cut_off_agents
 from ..mesos.watch import Verdict, Watch, Watched, watchers, with_framework_leaders
@@ -101,21 +102,56 @@ def _failure(
         return RolloutError("\n".join([f"The cluster is not healthy after this step: {text}", *lines]), unhealthy)
     services = ",".join(problems) or "SERVICE"
     advice = (
-        f"Repair or start the service. {flag('restart', services)} restarts it on one host at a time, "
+        f"{flag('restart', services)} restarts the service on one host at a time, "
         f"and {flag('full_restart', services)} on all hosts at once, if none of them is healthy."
     )
+    groups = [each for each in checkpoint.cluster.plan.groups if each.service in problems]
     masters = checkpoint.cluster.plan.masters
     without_quorum = _ensembles_without_quorum(checkpoint.cluster, checkpoint.progress)
     # Masters can't elect a leader without ZooKeeper, so they only get their own advice if no ensemble has a problem.
     has_zookeeper = not any(each.service in problems for each in checkpoint.cluster.plan.ensembles)
     if has_zookeeper and checkpoint.cluster.lacks_quorum(masters):
         without_quorum.append((masters, checkpoint.cluster.voter_probe_results(masters)))
-    lines.append(advice)
+    held = [line for group in groups for line in _advice_for_port_holders(checkpoint, group)]
+    starts = [line for group in groups for line in _advice_to_start(checkpoint, group)]
+    # The gate refuses any restart while another process has the port.
+    lines += held or [" ".join([*(starts or ["Repair or start the service."]), advice])]
     lines += [
         lost_majority.advice_without_quorum(*each, checkpoint.cluster.ownership.former_hosts) for each in without_quorum
     ]
     title = "Some services have the planned files, but are not healthy."
-    return RolloutError("\n".join([title, *lines]), next_step="run `mesosc status --ssh`, which shows why.")
+    next_step = (
+        "resolve the problem as described above." if held or starts else "run `mesosc status --ssh`, which shows why."
+    )
+    return RolloutError("\n".join([title, *lines]), next_step=next_step)
+
+
+def _checked(checkpoint: Checkpoint, group: Group) -> dict[str, ProbeResult]:
+    hosts = [host for host in group.members if (host, group.service) in checkpoint.checks]
+    return {host: checkpoint.cluster.probe_result(host, group.service) for host in hosts}
+
+
+def _advice_for_port_holders(checkpoint: Checkpoint, group: Group) -> list[str]:
+    """Covers one host, because the next process may only be stopped once this service is healthy."""
+    held = {host: each for host, each in _checked(checkpoint, group).items() if each.port_holder}
+    if not held:
+        return []
+    host = min(held, key=lambda each: held[each].is_leader)
+    # A standalone server may have accepted writes of its own, which a plain start would bring into the ensemble.
+    is_standalone = held[host].status == "sole" and len(group.voters) > 1
+    then = "run `mesosc status --ssh`" if is_standalone else f"run {start_command(group.service, [host])}"
+    advice = advice_to_stop(group, checkpoint.cluster.voter_probe_results(group), host, then)
+    return [f"Begin with {host}. {advice}" if len(held) > 1 else advice]
+
+
+def _advice_to_start(checkpoint: Checkpoint, group: Group) -> list[str]:
+    """Omits the members whose data needs a repair first."""
+    stopped = [
+        host
+        for host, each in _checked(checkpoint, group).items()
+        if each.status == "stopped" and each.data in ("present", "unused") and not each.is_corrupt
+    ]
+    return [f"Run {start_command(group.service, stopped)}."] if stopped else []
 
 
 def _require_proven_masters(checkpoint: Checkpoint) -> None:

@@ -153,6 +153,17 @@ test("reports services that are stopped, or that started before their files chan
   expect(results).toMatch(/^a3 +mesos-slave +gc_delay 3days → 2days /m);
 });
 
+test("reports the PID of a daemon that was started by hand, but no `kill` without the cluster's health", async () => {
+  const { write, run } = await deployed();
+  write("a1/mesosc/processes/7", "/usr/sbin/mesos-slave\0--work_dir=/var/lib/mesos\0");
+  write("a1/mesosc/environments/7", "PATH=/usr/bin\0");
+  write("a1/mesosc/services", "7 ssh\n");
+  write("a1/mesosc/deployed/mesos-slave.files", "");
+  expect(details(await run("status", "c.mesos", "--from", "nodes"))).toContain(
+    "a1 mesos-slave runs as the unmanaged process (PID 7); `mesosc status --ssh` shows how to replace it safely c.mesos:6",
+  );
+});
+
 test("names the source of a variable that a restart wouldn't remove", async () => {
   const { write, run } = await deployed(cluster.replace("gc_delay = 2days", "environment { TEAM = ads }"));
   const master = "--master=zk://10.0.0.1:2181,10.0.0.2:2181,10.0.0.3:2181/mesos";
