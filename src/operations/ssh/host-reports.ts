@@ -8,6 +8,7 @@ import { settingsIn } from "../deploy/service-script.ts";
 import { withoutComments } from "../deploy/without-comments.ts";
 import type { InputPart, SharedCode } from "./session-input.ts";
 import { groupBy } from "../../support/group-by.ts";
+import { withHolderState } from "./lock-holder.ts";
 import { destinationOf } from "./run-scripts.ts";
 import type { Sessions } from "./sessions.ts";
 import { parseReport, type HostReport, type HostReports } from "../status/events/host-report.ts";
@@ -41,7 +42,7 @@ export async function fetchReports(
   });
   for (const [node, report] of await Promise.all(answers)) {
     if (typeof report === "string") unreported.set(node, report);
-    else reports.set(node, report);
+    else reports.set(node, withHolderState(report));
   }
   return { reports, unreported, hasHistory: request.hasHistory };
 }

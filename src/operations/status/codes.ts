@@ -1,7 +1,6 @@
 // The diagnostics about running services.
 import { declare } from "../../compiler/diagnostics/code.ts";
 import { formatList } from "../../compiler/diagnostics/wording.ts";
-import type { DefaultVariable } from "./hosts/inherited-variables.ts";
 
 export const agentUnknown = declare<{ readonly agent: string }>({
   code: "agent-unknown",
@@ -291,6 +290,13 @@ An election takes a few seconds, so run \`mesosc status\` again. If the problem 
   message: ({ role, leaders }) =>
     leaders === "" ? `${role} has no leader` : `${role} has several leaders: ${leaders}`,
 });
+
+/** A variable that systemd passes to every service. */
+export interface DefaultVariable {
+  readonly name: string;
+  /** The file whose `DefaultEnvironment` has it. Undefined if none has, as after `systemctl set-environment`. */
+  readonly file: string | undefined;
+}
 
 export interface DifferenceData {
   readonly service: string;

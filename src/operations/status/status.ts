@@ -3,10 +3,10 @@ import type { Diagnostic } from "../../compiler/diagnostics/code.ts";
 import type { Cluster } from "../../compiler/model/cluster.ts";
 import type { Change } from "../../readers/records/compare-settings.ts";
 import { counterCodes, type CounterData } from "./counter-codes.ts";
-import { dataDiverged, type DivergenceData } from "./codes.ts";
+import { dataDiverged, type DefaultVariable, type DivergenceData } from "./codes.ts";
 import type { ServiceRecord } from "../../compiler/record/record.ts";
 import type { BackupListing, UnknownListing } from "../backup/listing.ts";
-import type { InheritedSetting } from "./hosts/inherited-variables.ts";
+import type { SettingName } from "../../readers/records/setting-name.ts";
 import type { Samples } from "./probe/counter-sample.ts";
 import type { PresentedCertificate } from "./probe/presented-certificates.ts";
 import type { ProbeResult } from "./probe/probe-result.ts";
@@ -60,6 +60,10 @@ export interface ServiceStatus {
   readonly diagnosis?: Diagnosis;
   /** Undefined unless it is a server of an ensemble, and may be healthy. */
   readonly write?: WriteResult | undefined;
+}
+
+export interface InheritedSetting extends SettingName {
+  readonly variable: DefaultVariable;
 }
 
 /** Whether a server's process has failed to write its transaction log. `suspected` is an unrecoverable error of unknown cause. */

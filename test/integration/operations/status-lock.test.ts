@@ -1,6 +1,7 @@
 // `status --ssh` advises `unlock=true` only for a lock that the executor wouldn't take over by itself.
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { withHolderState } from "../../../src/operations/ssh/lock-holder.ts";
 import { parseReport, type HostReport } from "../../../src/operations/status/events/host-report.ts";
 import { historyIn, unfinishedIn } from "../../../src/operations/status/events/runs.ts";
 import { run } from "../../helpers/installed.ts";
@@ -19,7 +20,7 @@ print(Holder.of_process(${pid}, "token"))`;
 
 function adviceFor(holder: string): string {
   const lines = ["now 100", `locked 2026-12-30T13:00:00 ${holder} 30`, 'history 1 c run started {"time":70}'];
-  const reports = new Map([["z1", parseReport(lines.join("\n")) as HostReport]]);
+  const reports = new Map([["z1", withHolderState(parseReport(lines.join("\n")) as HostReport)]]);
   return unfinishedIn(reports, historyIn(reports, "c"), 100_000)
     .map(({ message }) => message)
     .join("\n");

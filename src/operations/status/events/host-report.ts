@@ -1,8 +1,13 @@
 // A host's report on how its services have ended, and on the runs that it has seen (src/runtime/host/rollout/diagnose.sh).
 
+/** `unknown` if the run belongs to another controller or container, or if this system has no /proc. */
+export type HolderState = "running" | "exited" | "unknown";
+
 export interface HostReport {
   /** The host's clock, in seconds since 1970. */
   readonly now: number;
+  /** Of the run that holds the host's lock. The controller adds it. */
+  readonly holderState?: HolderState;
   /** The rest of each line that starts with these words. */
   after(...words: readonly string[]): readonly string[];
 }

@@ -4,8 +4,7 @@ import { groupBy } from "../../../support/group-by.ts";
 import { formatInstant } from "../../../support/instant.ts";
 import { isObject, parseJson } from "../../../support/json.ts";
 import { formatAgo } from "../../backup/amounts.ts";
-import type { HostReport } from "./host-report.ts";
-import { stateOfHolder, type HolderState } from "./lock-holder.ts";
+import type { HolderState, HostReport } from "./host-report.ts";
 import type { HistoryEntry, Unfinished } from "../status.ts";
 
 /** As in the executor: after these times, a lock has expired, and a restart isn't resumed. */
@@ -102,7 +101,7 @@ function locksIn(reports: Reports): readonly Lock[] {
       return {
         node,
         holder: holder.replace(/\/.*/, ""),
-        holderState: stateOfHolder(holder),
+        holderState: report.holderState ?? "unknown",
         age: Number(age),
         renewed: report.now - (Number(age) || 0),
       };

@@ -3,18 +3,8 @@ import type { ServiceRecord } from "../../../compiler/record/record.ts";
 import type { DaemonTarget } from "../../../compiler/targets/target.ts";
 import { optionOfVariable } from "../../../readers/hosts/add-variable.ts";
 import type { NodeFiles } from "../../../readers/hosts/files/node-files.ts";
-import type { SettingName } from "../../../readers/records/setting-name.ts";
-
-/** A variable that systemd passes to every service. */
-export interface DefaultVariable {
-  readonly name: string;
-  /** The file whose `DefaultEnvironment` has it. Undefined if none has, as after `systemctl set-environment`. */
-  readonly file: string | undefined;
-}
-
-export interface InheritedSetting extends SettingName {
-  readonly variable: DefaultVariable;
-}
+import type { DefaultVariable } from "../codes.ts";
+import type { InheritedSetting } from "../status.ts";
 
 /** The collector writes a line for each variable: its name, and then its file if it has one. */
 export function defaultVariablesIn(files: NodeFiles): readonly DefaultVariable[] {

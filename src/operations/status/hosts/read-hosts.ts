@@ -25,7 +25,8 @@ import type { ClusterRecord, FileDigests } from "../../../compiler/record/record
 import type { Targets } from "../../../compiler/targets/target.ts";
 import { collectedBundles, type CollectedBundles } from "./compare-bundles.ts";
 import { collectedDigests, driftedOn, uncomparedServices, type DriftedFile } from "./compare-files.ts";
-import { defaultVariablesIn, type DefaultVariable } from "./inherited-variables.ts";
+import type { DefaultVariable } from "../codes.ts";
+import { defaultVariablesIn } from "./inherited-variables.ts";
 import { collectedBackups, type CollectedBackups } from "./inspect-backups.ts";
 import { collectedChains, type CollectedChains } from "../probe/presented-certificates.ts";
 import { hasAllProcesses } from "../../../readers/hosts/processes/stopped-daemons.ts";

@@ -6,10 +6,16 @@ import type { Cluster, Role } from "../../../compiler/model/cluster.ts";
 import type { Change } from "../../../readers/records/compare-settings.ts";
 import type { RecordValue } from "../../../compiler/record/record.ts";
 import { isAddress, isList, isRecordText, isServerList, printRecordValue } from "../../../compiler/record/value.ts";
-import { leaderMissing, serviceDiffers, serviceDown, statusUnknown, type DifferenceData } from "../codes.ts";
+import {
+  leaderMissing,
+  serviceDiffers,
+  serviceDown,
+  statusUnknown,
+  type DefaultVariable,
+  type DifferenceData,
+} from "../codes.ts";
 import { isSameSetting, printSettingName } from "../../../readers/records/setting-name.ts";
 import { withHiddenValues } from "../../plan/changes/hidden-values.ts";
-import type { DefaultVariable } from "../hosts/inherited-variables.ts";
 import { isRecognized } from "../probe/probe-result.ts";
 import { frameworkProblems, registeredAgents } from "../members/registrations.ts";
 import { findRunningMembers } from "../members/running-members.ts";

@@ -1,12 +1,16 @@
 // Checks whether the run that holds a lock is a process on this controller, as the executor's facts/lock.py does before a takeover.
 import { createHash } from "node:crypto";
 import { readFileSync, readlinkSync } from "node:fs";
+import type { HolderState, HostReport } from "../status/events/host-report.ts";
 
-/** `unknown` if the run belongs to another controller or container, or if this system has no /proc. */
-export type HolderState = "running" | "exited" | "unknown";
+/** A host with a lock reports `locked TIME HOLDER AGE`. */
+export function withHolderState(report: HostReport): HostReport {
+  const [, holder] = report.after("locked")[0]?.split(" ") ?? [];
+  return holder === undefined ? report : { ...report, holderState: stateOfHolder(holder) };
+}
 
 /** `holder` is `USER@HOST:PID/SPACE/TOKEN`. Two runs have the same `SPACE` if they share a process ID namespace. */
-export function stateOfHolder(holder: string): HolderState {
+function stateOfHolder(holder: string): HolderState {
   const [, pid, space] = /:(\d+)\/(\w+)\/\w+$/.exec(holder) ?? [];
   if (pid === undefined || space !== processSpace()) return "unknown";
   try {
