@@ -17,6 +17,7 @@ const manifest = { ...extension, version: project.version };
 const copies = {
   "README.md": "editors/vscode/README.md",
   "CHANGELOG.md": "CHANGELOG.md",
+  "SECURITY.md": "SECURITY.md",
   "LICENSE.txt": "LICENSE",
   "language-configuration.json": "editors/vscode/language-configuration.json",
   "snippets.json": "editors/vscode/snippets.json",

@@ -99,6 +99,7 @@ function anchorsOf(page: string): string[] {
 test.each([
   "CHANGELOG.md",
   "CONTRIBUTING.md",
+  "SECURITY.md",
   "bench/README.md",
   "bench/build.md",
   "bench/operations.md",
