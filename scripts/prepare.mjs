@@ -1,8 +1,9 @@
 // Builds dist/ if it is missing, as it is when npm installs from git. `npm ci` and `npm pack` keep an existing one.
+// It also keeps the `prepare` script out of the package, because npm warns about it when it installs an archive.
 // This script is JavaScript, so that a Node.js that can't run TypeScript gets a message.
 // @ts-check
 import { spawnSync } from "node:child_process";
-import { existsSync, lstatSync, mkdirSync, realpathSync, rmSync } from "node:fs";
+import { existsSync, lstatSync, mkdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
 if (parseInt(process.versions.node) < 26) {
@@ -21,8 +22,8 @@ function npm(...words) {
 }
 
 /**
- * `npm install --global` links its temporary clone into the global directory, where the package has to be installed,
- * and doesn't install the clone's build dependencies: https://github.com/npm/cli/issues/8440
+ * Before npm 12, `npm install --global` links its temporary clone into the global directory, where the package has to
+ * be installed, and doesn't install the clone's build dependencies: https://github.com/npm/cli/issues/8440
  */
 function unlinkClone() {
   const link = join(npm("root", "--global"), "mesosc");
@@ -32,12 +33,27 @@ function unlinkClone() {
   }
 }
 
+/**
+ * Renames a script in package.json, and keeps the file's formatting. npm packs that file as it is on disk.
+ * @param {string} from
+ * @param {string} to
+ */
+function renameScript(from, to) {
+  const path = join(root, "package.json");
+  writeFileSync(path, readFileSync(path, "utf8").replace(`"${from}":`, `"${to}":`));
+}
+
+const { npm_config_global: isGlobal, npm_lifecycle_event: event } = process.env;
+// npm sets this variable only for its own temporary clones, which it packs without running `prepack`.
+const isTemporaryClone = process.env["_PACOTE_NO_PREPARE_"] !== undefined;
+
 if (!existsSync(join(root, "dist"))) {
-  const { npm_config_global: isGlobal, _PACOTE_NO_PREPARE_: clones } = process.env;
-  // npm sets the second variable only for its own clones.
-  if (isGlobal === "true" && clones !== undefined) unlinkClone();
+  if (isGlobal === "true" && isTemporaryClone) unlinkClone();
   if (!existsSync(join(root, "node_modules/esbuild"))) {
     npm("ci", "--global=false", "--include=dev", "--ignore-scripts", "--no-audit", "--no-fund");
   }
   await import("./build.ts");
 }
+
+if (event === "postpack") renameScript("_prepare", "prepare");
+else if (event === "prepack" || isTemporaryClone) renameScript("prepare", "_prepare");

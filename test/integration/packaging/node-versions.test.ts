@@ -30,7 +30,7 @@ describe.skipIf(!old || !ofVsCode || !newest)("the installed package", () => {
   const [mesosc, file] = [join(folder, "node_modules/.bin/mesosc"), join(folder, "cluster.mesos")];
 
   beforeAll(async () => {
-    const archive = await succeed("npm", "pack", root, "--silent", "--pack-destination", folder);
+    const archive = await succeed("npm", "pack", root, "--ignore-scripts", "--silent", "--pack-destination", folder);
     await succeed("npm", "install", "--silent", "--offline", "--prefix", folder, join(folder, archive));
     await succeed(process.execPath, mesosc, "compile", file, "-o", join(folder, "expected"));
   });

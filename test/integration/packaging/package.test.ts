@@ -1,7 +1,8 @@
 // The package that `npm pack` writes installs and runs offline, and includes the licenses of its bundled code.
-import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, globSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
+import manifest from "../../../package.json" with { type: "json" };
 import { validComponents } from "../../helpers/bill-of-materials.ts";
 import { temporaryFolder } from "../../helpers/folder.ts";
 import { runAsync } from "../../helpers/installed.ts";
@@ -18,8 +19,14 @@ test("the package runs offline, has its licenses, and supports code written for 
     expect(status, stdout + stderr).toBe(0);
     return stdout.trim();
   };
-  const archive = await ran("npm", "pack", root, "--silent", "--pack-destination", folder);
-  await ran("npm", "install", "--silent", "--offline", "--prefix", folder, join(folder, archive));
+  // Packing edits package.json for a moment, while other tests read it.
+  const copy = temporaryFolder();
+  for (const path of ["package.json", "scripts/prepare.mjs", ...manifest.files.filter((each) => !each.startsWith("!"))])
+    cpSync(join(root, path), join(copy, path), { recursive: true });
+  const archive = await ran("npm", "pack", copy, "--silent", "--pack-destination", folder);
+  expect(readFileSync(join(copy, "package.json"), "utf8")).toBe(readFileSync(join(root, "package.json"), "utf8"));
+  const install = ["install", "--offline", "--no-audit", "--prefix", folder, join(folder, archive)];
+  expect(await runAsync("npm", install)).toMatchObject({ status: 0, stderr: expect.not.stringContaining("warn") });
   const installed = join(folder, "node_modules/mesosc");
   expect(await ran(join(folder, "node_modules/.bin/mesosc"), "check", join(folder, "cluster.mesos"))).toBe("");
   // Users copy built-in targets from the package, and refer to its schemas.
@@ -49,15 +56,17 @@ test("the package runs offline, has its licenses, and supports code written for 
   expect(new Set(listed)).toEqual(new Set(modules));
   if (existsSync(join(root, ".git"))) await ran("git", "-C", root, "check-ignore", archive);
 
-  for (const page of ["README.md", "grammar/language.md", "docs/reference/grammar.md"]) {
-    const links = [...readFileSync(join(installed, page), "utf8").matchAll(/\]\((?!https?:)([^)#]+)/g)];
-    const paths = links.map(([, path = ""]) => join(dirname(page), path));
-    expect(paths.length).toBeGreaterThan(0);
-    expect(
-      paths.filter((path) => !existsSync(join(installed, path))),
-      `links of ${page} to files that aren't in the package`,
-    ).toEqual([]);
-  }
+  const pages = globSync("**/*.md", { cwd: installed });
+  expect(pages).toEqual(expect.arrayContaining(["README.md", "SECURITY.md", "docs/editors.md"]));
+  const deadLinks = pages.flatMap((page) =>
+    [...readFileSync(join(installed, page), "utf8").matchAll(/\]\((?!https?:)([^)#]+)/g)]
+      .map(([, path = ""]) => join(dirname(page), path))
+      .filter((path) => path.startsWith("..") || !existsSync(join(installed, path)))
+      .map((path) => `${page}: ${path}`),
+  );
+  expect(deadLinks).toEqual([]);
+  const editorFiles = (directory: string) => globSync("editors/{emacs,helix,vim}/**", { cwd: directory }).sort();
+  expect(editorFiles(installed)).toEqual(editorFiles(root));
 
   const source = join(folder, "library-user.ts");
   writeFileSync(source, readFileSync(join(root, "fixtures/library-user.ts.txt")));
