@@ -18,7 +18,7 @@ export const lsp: CliCommand = {
     // Read lazily, because the VS Code extension doesn't bundle this file.
     command.addHelpText("after", () => {
       const setups = commandText("editors.txt").trimEnd().replaceAll(/^/gm, "  ");
-      return `\nEditor setup (assuming a checkout of mesosc in ~/mesosc):\n${setups}`;
+      return `\nEditor setup (if mesosc was installed with --prefix ~/.local):\n${setups}`;
     });
     withSection(command, "Editor settings", [
       "mesosc.json applies in editors too. The equivalents of -D and --targets are:",

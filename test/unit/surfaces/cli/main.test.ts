@@ -67,9 +67,9 @@ test("lsp --help sets up each editor as docs/editors.md does", async () => {
   }
   for (const line of [
     "code --install-extension editors/vscode/dist/mesosc.vsix",
-    'vim.opt.runtimepath:prepend(vim.fn.expand("~/mesosc/editors/vim"))',
-    "set runtimepath^=~/mesosc/editors/vim",
-    `(add-to-list 'load-path "~/mesosc/editors/emacs")`,
+    'vim.fn.expand("~/.local/lib/node_modules/mesosc/editors/vim")',
+    "set runtimepath^=~/.local/lib/node_modules/mesosc/editors/vim",
+    '"~/.local/lib/node_modules/mesosc/editors/emacs")',
     "(add-hook 'mesos-mode-hook #'eglot-ensure)",
   ]) {
     expect(results).toContain(line);
