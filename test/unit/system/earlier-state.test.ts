@@ -50,14 +50,14 @@ describe("a cluster that was never deployed", () => {
   test("a snapshot of the example is compared until the addresses are the user's", async () => {
     const checkout = checkoutOf(ensemble.replace("10.0.0.", "192.0.2."));
     await checkout.succeed("compile");
-    await checkout.succeed("compile -o cluster.snap");
+    await checkout.succeed(snapshot);
     edit(checkout, "192.0.2.", "198.51.100.");
     expect(await verdictOf(checkout)).not.toEqual([]);
 
     edit(checkout, "198.51.100.", "10.7.0.");
     expect(await verdictOf(checkout)).toEqual([]);
     expect((await checkout.run("plan")).messages).toContain("comparing with an empty cluster");
-    await checkout.succeed("compile -o cluster.snap");
+    await checkout.succeed(snapshot);
   });
 
   test("with only a last compile, the first help is the command that starts over", async () => {

@@ -40,7 +40,8 @@ export function translateList(text: string, image: ImageFacts): string | undefin
 /** The value that an image writes for an option without any variable of the user's. */
 function defaultOf(option: string, { writes = {}, environment = {} }: ImageFacts): string | undefined {
   const line = Object.values(writes)[0]?.find((each) => each.startsWith(`${option}=`));
-  return line?.slice(option.length + 1).replace(/^\$(\w+)$/, (_, name: string) => environment[name] ?? "");
+  const value = line?.slice(option.length + 1).replace(/^\$(\w+)$/, (_, name: string) => environment[name] ?? "");
+  return value === "" ? undefined : value;
 }
 
 /** How to keep the data in a volume at another image's data directory. Undefined if there is no such volume. */
@@ -54,13 +55,13 @@ export function adviseOnOtherLayout(server: CheckedDaemon, volumes: readonly Mou
   if (image === undefined || other === undefined || server.host.container?.mountsConfiguration === true)
     return undefined;
   const oldData = defaultOf("dataDir", other) ?? "";
-  const oldLog = defaultOf("dataLogDir", other) || oldData;
+  const oldLog = defaultOf("dataLogDir", other) ?? oldData;
   const [dataVariable, logVariable] = ["dataDir", "dataLogDir"].map((option) =>
     imageVariables(image, option).find((name) => !ignoresVariable(image, name)),
   );
   const data =
     dataVariable === undefined ? (server.daemon.traced.properties.get("dataDir")?.at(-1)?.text ?? "") : oldData;
-  const log = defaultOf("dataLogDir", image) || data;
+  const log = defaultOf("dataLogDir", image) ?? data;
   const sourceOf = (path: string): string => {
     const { source = "", target, kind } = mountAround(path) ?? {};
     const rest = path.slice(target?.text.replace(/\/$/, "").length);
