@@ -37,6 +37,12 @@ export const graph: CliCommand = {
     const given = single(flags, "output");
     const output = given === "-" ? undefined : given;
     const draw = drawingFor(output);
+    if (given === undefined && cli.stdout.terminal === "terminal") {
+      throw new UsageError(
+        "the diagram is an SVG image, which a terminal can't show",
+        "add `-o cluster.svg`, or `-o cluster.html` for an interactive page, and open that file in a browser",
+      );
+    }
     const isLive = flags["live"] === true;
     const analysis = isLive
       ? await analyzeWithoutCertificates(cli, file, flags)

@@ -21,6 +21,17 @@ test.each([
   expect(readFileSync(join(folder, name), "utf8")).toMatch(content);
 });
 
+test("a terminal gets the diagram only with `-o -`", async () => {
+  const options = { input: cluster, terminal: "terminal" } as const;
+  expect(await mesosc(["graph", "-"], options)).toEqual({
+    exitCode: 2,
+    results: "",
+    messages: expect.stringContaining("add `-o cluster.svg`"),
+  });
+  expect((await mesosc(["graph", "-", "-o", "-"], options)).results).toMatch(/^<svg /);
+  expect((await mesosc(["graph", "-", "-o", "c.svg"], options)).exitCode).toBe(0);
+});
+
 test("without a file name, the diagram goes to standard output", async () => {
   const { exitCode, results } = await mesosc(["graph", "-"], { input: cluster });
   expect([exitCode, results]).toEqual([0, expect.stringMatching(/^<svg /)]);
