@@ -7,13 +7,22 @@ export const wayUnsafe = declare<{ readonly problem: string; readonly first: str
   severity: "error",
   comparesCompiles: true,
   title: "change without a safe rollout",
-  why: `During a rolling restart, services with the old and the new configuration run side by side. Where possible, a rollout bridges the difference with interim settings, such as \`portUnification\` while ZooKeeper servers switch to TLS. This change has no such settings: the cluster is healthy before and after the rollout, but not during it.
+  why: `mesosc has compared the cluster file with its earlier state, and found no order of restarts that keeps the cluster healthy. The new configuration is valid by itself, but not as the next step after that state. The earlier state is the state file, out.deployed, or else the snapshot, or else the last compile in out/. The note below the error names it. These are the common cases:
 
-Split such a change into several rollouts, or accept the interruption with an \`allow\` comment. \`mesosc apply --set unsafe=true\` accepts it for one run.`,
-  bad: `cluster c { versions { mesos = 1.4.1 } }
-agents on a*
-`,
-  good: ["mesos = 1.4.1", "mesos = 1.0.4"],
+- The earlier state was never deployed. For example, you compiled the file, and then changed its version. The help or the note has the command that replaces that state.
+- The earlier state has a newer version, whose data the older version can't read. For example, ZooKeeper can't go back from 3.9 to 3.4. Keep the newer version.
+- The earlier state has different credentials or a different CA. Restarted services would reject the others, or lose access to their data. Deploy a configuration that accepts both, and remove the old ones in a later rollout.
+- The earlier state has fewer servers and an older version, such as ZooKeeper 3.5.8. Upgrade first, and add the servers in a second rollout.
+- A restart would take longer than the \`failover_timeout\` of a framework, so Mesos would kill its tasks. Raise the timeout while no important task is running.
+
+During a rolling restart, services with the old and the new configuration run side by side. Where possible, a rollout bridges the difference with interim settings, such as \`portUnification\` while ZooKeeper servers switch to TLS. This error means that no such settings exist.
+
+The help says what to deploy first. To accept the consequences instead, add an \`allow\` comment. \`mesosc apply --set unsafe=true\` accepts them for one run.`,
+  bad: {
+    before: "ensemble main on m[1..3] { packaging = tarball  version = 3.9.7 }",
+    "cluster.mesos": "ensemble main on m[1..3] { packaging = tarball  version = 3.4.14 }",
+  },
+  good: ["3.4.14", "3.9.7"],
   message: ({ problem }) => problem,
   help: ({ first }) => first,
 });
