@@ -1,7 +1,7 @@
 // The reference: options, diagnostics and messages, from the same data as `mesosc explain`.
 import { codes } from "../src/surfaces/explain/codes.generated.ts";
 import { outputProblems } from "../src/surfaces/cli/commands/explain/code-page.ts";
-import { capitalize } from "../src/compiler/diagnostics/wording.ts";
+import { capitalize, severityNames } from "../src/compiler/diagnostics/wording.ts";
 import { daemonVersionsOf } from "../src/surfaces/cli/commands/explain/message-page.ts";
 import type { LogMessage } from "../src/operations/logs/known-messages.ts";
 import { messagesOf } from "../src/surfaces/cli/commands/explain/log-messages.ts";
@@ -117,7 +117,7 @@ function diagnosticPages(): readonly Page[] {
       title: code,
       summary: title,
       entries: [{ title: code, id: "", text: `${title}. ${why}` }],
-      html: `<p class="severity ${severity}">${severity}</p><h1>${code}</h1><p class="lead">${prose(capitalize(title))}</p>
+      html: `<p class="severity ${severity}">${severityNames[severity]}</p><h1>${code}</h1><p class="lead">${prose(capitalize(title))}</p>
 ${paragraphs.join("\n")}${examples.join("")}${seen}
 <p>${prose(advice.text)}</p>${advice.comment === undefined ? "" : `<pre><code>${highlight(advice.comment)}</code></pre>`}`,
     };

@@ -29,6 +29,7 @@ import type { FileSyntax } from "./syntax/syntax.ts";
 import type { Targets } from "./targets/target.ts";
 import type { Source } from "./text/source.ts";
 import { withVersionForOption } from "./checks/missing-options.ts";
+import { withApplicableHelp } from "./diagnostics/deployed-advice.ts";
 
 /** A cluster file and everything that it can refer to. */
 export interface AnalysisInput {
@@ -49,6 +50,10 @@ export interface AnalysisInput {
    * A list omits only those codes.
    */
   readonly acceptsAssumptions?: boolean | readonly string[] | undefined;
+  /** Includes the advice for deployed clusters even if there is no earlier state. */
+  readonly mayBeDeployed?: boolean | undefined;
+  /** The file and flags, quoted for a shell, with which `mesosc explain CODE` repeats this analysis. */
+  readonly explainArguments?: string | undefined;
 }
 
 /** The verdict on a change requires the planner, which the compiler can't import. So `comparingWith` in verdict.ts creates this. */
@@ -103,11 +108,13 @@ export function analyze(input: AnalysisInput): Analysis {
   return { ...analysis, ...mask(analysis, analysis), review: (change) => mask(review(change), analysis) };
 }
 
-function mask({ diagnostics, allowed, valid }: Review, { sources, definitions, cluster }: Analysis): Review {
+function mask({ diagnostics, allowed, valid }: Review, { sources, definitions, cluster, input }: Analysis): Review {
   const flags = [...definitions.values()].map(({ span }) => span.source);
   const daemons = [...new Set(cluster?.roles.map(({ target }) => target))];
   const isSensitive = (name: string): boolean => daemons.some(({ options }) => options.get(name)?.sensitive === true);
-  const masked = withMaskedPasswords([...diagnostics, ...allowed], [...sources, ...flags], isSensitive);
+  const { explainArguments } = input;
+  const all = [...diagnostics.map((each) => ({ ...each, explainArguments })), ...allowed];
+  const masked = withMaskedPasswords(all, [...sources, ...flags], isSensitive);
   return { valid, diagnostics: masked.slice(0, diagnostics.length), allowed: masked.slice(diagnostics.length) };
 }
 
@@ -135,8 +142,11 @@ function analyzeUnmasked(input: AnalysisInput): Analysis {
       bases: bases.flatMap((base) => base.cluster ?? []),
       hasVariables: host.definitions.size > 0,
     });
+  // An error can leave no cluster to choose a state for. A state without nodes stands for a cluster that didn't exist yet.
+  const states = linked.cluster === undefined ? (comparison?.candidates ?? []) : [history ?? []].flat();
+  const mayBeDeployed = input.mayBeDeployed === true || states.some(({ record }) => record?.nodes.length !== 0);
   const review = (change?: ChangeFindings): Review => {
-    const found = report(raw, change, files, linked, { ...input, settings });
+    const found = report(raw, change, files, linked, { ...input, settings, mayBeDeployed });
     // Only now, because `allow` comments and mesosc.json decide which diagnostics are errors.
     const isValid = raw.isComplete && !found.diagnostics.some(isOwnError);
     return { ...found, valid: isValid ? (cluster as CheckedCluster) : undefined };
@@ -255,5 +265,5 @@ export function findProblems(input: AnalysisInput): Problems {
   const linked = link({ files, includes, mainSource: input.main.source }, input.targets, input.host);
   const applicable = checksOfOneState.filter(({ existingFiles }) => existingFiles !== false);
   const { cluster, raw } = check(parsed, linked, input, applicable);
-  return { cluster, diagnostics: [...raw.fromSource, ...raw.fromChecks] };
+  return { cluster, diagnostics: [...raw.fromSource, ...raw.fromChecks].map((each) => withApplicableHelp(each, true)) };
 }

@@ -9,6 +9,7 @@ import { relocate } from "./checks/inherited/relocate.ts";
 import myidPositional from "./checks/zookeeper/myid-positional.ts";
 import { knownCodes } from "./codes.generated.ts";
 import type { Code, Diagnostic } from "./diagnostics/code.ts";
+import { withApplicableHelp } from "./diagnostics/deployed-advice.ts";
 import { sortDiagnostics } from "./diagnostics/sort.ts";
 import { secretInSource, secretMissing, secretSuspected, type HardCodedSecret } from "./link/codes.ts";
 import type { Linked } from "./link/link.ts";
@@ -47,6 +48,7 @@ interface Options {
   readonly settings: Settings;
   readonly needsSecrets?: boolean | undefined;
   readonly acceptsAssumptions?: boolean | readonly string[] | undefined;
+  readonly mayBeDeployed: boolean;
 }
 
 export interface Report {
@@ -121,7 +123,9 @@ function applyComments(
   const isInherited = ({ span }: FileSyntax): boolean => linked.inheritance?.sources.has(span.source) === true;
   const ownFiles = files.filter((file) => !isInherited(file));
 
-  const found = [...raw.fromSource, ...raw.fromChecks, ...(change?.found ?? [])];
+  const found = [...raw.fromSource, ...raw.fromChecks, ...(change?.found ?? [])].map((each) =>
+    withApplicableHelp(each, options.mayBeDeployed),
+  );
   const inherited = applyAllows(files.filter(isInherited), found, {
     codes: knownCodes,
     // An inherited comment is never reported as unused, because other clusters may need it.

@@ -26,6 +26,8 @@ export interface Given extends ExampleContext {
   /** Treats all secrets as missing and optional. By default they are required, as in a compile. */
   readonly withoutSecrets?: boolean;
   readonly settings?: Settings;
+  /** Includes the advice for deployed clusters, as `mesosc explain` does. */
+  readonly mayBeDeployed?: boolean;
   /** The errors whose settings statements.ts must not write into the text. With `true`, the text is analyzed as it is. */
   readonly unstated?: readonly string[] | true;
 }
@@ -116,6 +118,7 @@ function inputOf(texts: Texts, given: Given, edits: readonly Edit[] = []): Analy
     targets: given.targets ?? linkedBuiltinTargets(),
     targetDiagnostics: [],
     settings: given.settings ?? noSettings,
+    mayBeDeployed: given.mayBeDeployed,
     needsSecrets: given.withoutSecrets !== true,
   };
 }

@@ -191,6 +191,8 @@ export interface UnsafeDefault extends Conditional {
   readonly why: NonEmptyString;
   /** The values to choose from. */
   readonly help: NonEmptyString;
+  /** Replaces `help` if the cluster has an earlier state, and in `mesosc explain`. */
+  readonly helpIfDeployed?: NonEmptyString;
   /** The value that leaves a deployed cluster unchanged, in the syntax of a cluster file. The quick fix writes it. */
   readonly keep: NonEmptyString;
   readonly sources?: Sources;
@@ -440,7 +442,7 @@ export interface OptionFacts extends VersionRange, TypeFacts {
   readonly sensitive?: boolean;
   /** For paths: the option names a file, whose content can be given with `file(…)` or `secret(…)`. */
   readonly file?: boolean;
-  /** For strings: the value is a program or a command that the daemon runs. */
+  /** For strings: the value is an executable or a command that the daemon runs. */
   readonly executable?: true;
   /** For other paths: the daemon reads this file or directory, so it has to exist on the host. */
   readonly input?: true;

@@ -1,5 +1,8 @@
 // Phrases that many messages share: lists, suggestions and plurals.
 
+/** The severities in text for people. JSON and mesosc.json use the keys. */
+export const severityNames = { error: "error", warning: "warning", information: "notice" } as const;
+
 /** `a`, `a and b`, `a, b and c`; `a, b, c and 97 more` if there are more than five. */
 export function formatList(names: readonly string[], conjunction: "and" | "or" = "and"): string {
   const shown = names.length > 5 ? names.slice(0, 3) : names.slice(0, -1);
@@ -21,6 +24,3 @@ export function pluralize(count: number, noun: string, plural = `${noun}s`): str
 export function capitalize(sentence: string): string {
   return /^(?:mesosc|\w+ =|[a-z]+_)/.test(sentence) ? sentence : sentence.charAt(0).toUpperCase() + sentence.slice(1);
 }
-
-/** Starts every help that proposes server IDs. */
-export const useRunningIds = "if the servers are running, use the IDs in their myid files";

@@ -5,12 +5,13 @@ import { printInOrder } from "../diagnostics/formats/text.ts";
 import { rankByHarm } from "../diagnostics/notices.ts";
 import { escapeControls } from "../diagnostics/escape-controls.ts";
 import type { CliContext } from "../cli-context.ts";
+import { severityNames } from "../diagnostics/wording.ts";
 
 /**
  * Prints the analysis' diagnostics, the most harmful first, and then a summary. Suggestions and notices about
  * versions are left out. If there are such notices, `withVersions` adds one line for all of them:
  *
- *     note: the cluster runs ZooKeeper 3.4.6 (end of life, critical security advisories); run `mesosc check` for details
+ *     notice: the cluster runs ZooKeeper 3.4.6 (end of life, critical security advisories); run `mesosc check` for details
  */
 export function printDiagnostics(
   { stderr }: CliContext,
@@ -23,5 +24,5 @@ export function printDiagnostics(
   stderr.write(printInOrder(inFull, palette));
   if (!withVersions || versions === undefined) return;
   const { message, help = "" } = describe(versions);
-  stderr.write(`${palette.information("note")}: ${escapeControls(message)}; ${help}\n`);
+  stderr.write(`${palette.information(severityNames.information)}: ${escapeControls(message)}; ${help}\n`);
 }

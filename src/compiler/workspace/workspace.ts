@@ -33,6 +33,8 @@ import { linkTargets } from "../targets/link.ts";
 import type { LoadedTargets } from "../targets/load.ts";
 import type { Targets } from "../targets/target.ts";
 import type { Source } from "../text/source.ts";
+import { quoteShell } from "../generate/quote/shell.ts";
+import { escapeControls } from "../diagnostics/escape-controls.ts";
 
 /** A cluster file on disk, and the inputs of its analysis. */
 export interface AnalysisRequest {
@@ -55,6 +57,8 @@ export interface AnalysisRequest {
   readonly acceptsAssumptions?: boolean | readonly string[] | undefined;
   /** Reads neither secrets nor the certificate directory, so that the result is the same for everyone. */
   readonly withholdsSecrets?: boolean | undefined;
+  /** Includes the advice for deployed clusters even if there is no earlier state. */
+  readonly mayBeDeployed?: boolean | undefined;
 }
 
 /** Reads a cluster file from disk and analyzes it. Rejects if the main file can't be read. */
@@ -75,8 +79,22 @@ export async function inputOnDisk(request: AnalysisRequest): Promise<AnalysisInp
     comparison: await request.comparisonOf?.(request.file),
     needsSecrets: request.needsSecrets,
     acceptsAssumptions: request.acceptsAssumptions,
+    mayBeDeployed: request.mayBeDeployed,
+    explainArguments: explainArgumentsFor([request.file], request),
     settings: await settingsOf(request.disk, dirname(main.identity), request.folder),
   };
+}
+
+/** Undefined if `explain` can't repeat the analysis: it has no `--as`, standard input is used up, and `-D` may have a password. */
+export function explainArgumentsFor(
+  paths: readonly string[],
+  { definitions, versions, targetFolders }: Pick<AnalysisRequest, "definitions" | "versions" | "targetFolders">,
+): string | undefined {
+  if (paths.includes("-") || definitions.size > 0 || (versions?.size ?? 0) > 0) return undefined;
+  const operands = paths.map((path) => (path.startsWith("-") ? `./${path}` : path));
+  const text = [...operands, ...targetFolders.flatMap((folder) => ["--targets", folder])].map(quoteShell).join(" ");
+  // A message escapes control characters, and ends a command at a backtick.
+  return escapeControls(text) === text && !text.includes("`") ? text : undefined;
 }
 
 /** The settings that apply to a directory, and the directory of their file. */

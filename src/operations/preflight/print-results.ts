@@ -1,7 +1,7 @@
 // Prints the results of preflight as text. Hosts with the same finding share an entry.
 import type { Palette } from "../../compiler/diagnostics/palette.ts";
 import { escapeControls } from "../../compiler/diagnostics/escape-controls.ts";
-import { pluralize } from "../../compiler/diagnostics/wording.ts";
+import { pluralize, severityNames } from "../../compiler/diagnostics/wording.ts";
 import { joinNames } from "../../compiler/link/names/collapse-ranges.ts";
 import { position } from "../../compiler/text/line-column.ts";
 import type { Span } from "../../compiler/text/source.ts";
@@ -85,7 +85,7 @@ function entry(
     location === undefined
       ? ""
       : `  ${palette.frame("-->")} ${escapeControls(location)}${services && ` (${services})`}\n`;
-  const title = `${palette[severity](`${severity}[${code}]`)}${palette.strong(`: ${nodes}: ${escapeControls(message)}`)}`;
+  const title = `${palette[severity](`${severityNames[severity]}[${code}]`)}${palette.strong(`: ${nodes}: ${escapeControls(message)}`)}`;
   return `${title}\n${place}  ${palette.strong("help")}: ${escapeControls(remedy)}\n`;
 }
 

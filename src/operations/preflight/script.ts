@@ -4,6 +4,7 @@ import { groupBy } from "../../support/group-by.ts";
 import { joinTexts, mapText, type Text } from "../../support/secret.ts";
 import { locationOf } from "./requirement-json.ts";
 import type { Requirement } from "./requirement.ts";
+import { severityNames } from "../../compiler/diagnostics/wording.ts";
 
 /** A script for bash's standard input. `code` is `hostScript("preflight")`. The result is a secret if it contains a password. */
 export function preflightScript(requirements: readonly Requirement[], code: string): Text {
@@ -32,7 +33,7 @@ export function standaloneScript(node: string, requirements: readonly Requiremen
     Object.entries(failures)
       .filter(([, { allowed }]) => allowed === undefined)
       .map(([outcome, { severity, code: name, message, remedy }]) => {
-        const words = [`${severity}[${name}]`, message, remedy, locationOf(span)];
+        const words = [`${severityNames[severity]}[${name}]`, message, remedy, locationOf(span)];
         return `    ${id}:${outcome}) finding ${words.map(quoteShell).join(" ")} ;;`;
       }),
   );

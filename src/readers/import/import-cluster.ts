@@ -113,7 +113,9 @@ export function importNodes(
     const files = createExtractedFiles();
     const clusterFile = (text: string): AnalysisInput => clusterFileOf(text, targets, files, pem);
     const complete = completeSource(declared, { ...header, ssh }, files, (text) => linkClusterFile(clusterFile(text)));
-    const allowed = allowErrors(complete.text, (each) => analyze({ ...clusterFile(each), settings: withoutAddresses }));
+    const allowed = allowErrors(complete.text, (each) =>
+      analyze({ ...clusterFile(each), settings: withoutAddresses, mayBeDeployed: true }),
+    );
     return { header, files, complete, ...allowed };
   };
   // Among the assumptions, the checks decide which one fits: Debian 12's Java rejects `-XX:+UseParNewGC`, for example.

@@ -20,7 +20,10 @@ import { knownVersion } from "../../compiler/catalog/newer-version.ts";
 import { requestedVersion } from "./daemon-lookup.ts";
 
 export type ExtraRequest = Partial<
-  Pick<AnalysisRequest, "comparisonOf" | "needsSecrets" | "withholdsSecrets" | "acceptsAssumptions" | "disk">
+  Pick<
+    AnalysisRequest,
+    "comparisonOf" | "needsSecrets" | "withholdsSecrets" | "acceptsAssumptions" | "mayBeDeployed" | "disk"
+  >
 >;
 
 /** Analyzes each file as a separate cluster. Throws `UsageError` for a `-D` or `--as` that applies to none of them. */

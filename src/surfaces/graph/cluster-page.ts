@@ -1,7 +1,7 @@
 // Renders a cluster as an HTML page: the picture with details for each card, web interfaces, and client settings.
 import type { Analysis } from "../../compiler/analysis.ts";
 import { commandText } from "../../compiler/workspace/builtin-targets.ts";
-import { pluralize } from "../../compiler/diagnostics/wording.ts";
+import { pluralize, severityNames } from "../../compiler/diagnostics/wording.ts";
 import { formatPosition } from "../../compiler/generate/describe-origin.ts";
 import { collapseRanges } from "../../compiler/link/names/collapse-ranges.ts";
 import type { Node } from "../../compiler/model/cluster.ts";
@@ -71,7 +71,11 @@ function nodeTable(nodes: readonly Node[]): string {
 
 function findingText({ number, severity, message, help }: DiagramFinding): string {
   const advice = help === undefined ? "" : `<br>${withCode(help)}`;
-  return element("p", { class: severity }, `<strong>${number} ${severity}:</strong> ${withCode(message)}${advice}`);
+  return element(
+    "p",
+    { class: severity },
+    `<strong>${number} ${severityNames[severity]}:</strong> ${withCode(message)}${advice}`,
+  );
 }
 
 /** Escapes the text and converts backticks to `<code>`. */

@@ -11,7 +11,7 @@
 // they are drawn. A card is one box of the picture. `DrawCard` wraps each, which lets cluster-page.ts add details to the same
 // picture.
 import type { Analysis } from "../../compiler/analysis.ts";
-import { pluralize } from "../../compiler/diagnostics/wording.ts";
+import { pluralize, severityNames } from "../../compiler/diagnostics/wording.ts";
 import { type DrawCard, pictureOf, type Picture } from "./picture.ts";
 import { formatPosition } from "../../compiler/generate/describe-origin.ts";
 import { drawHosts } from "./draw-hosts.ts";
@@ -94,7 +94,7 @@ function drawFindings(findings: readonly DiagramFinding[], more: number, width: 
 
 function drawFinding(finding: DiagramFinding, width: number, card: DrawCard): Drawing {
   const { number, severity, code, message, help = "", why, span } = finding;
-  const text = `${severity}: ${message}`;
+  const text = `${severityNames[severity]}: ${message}`;
   const lines = wrapText(text, width - indent, fonts.text, 4);
   const height = (lines.length + 1) * lineHeight;
   const place = `${formatPosition(span)} · ${code}`;

@@ -157,7 +157,8 @@ options:
       - { value: root }
     unsafeDefault:
       why: every job without its own `runAsUser` would run as root on the agents
-      help: >-
+      help: set `chronos.user = nobody` or another user of the agents
+      helpIfDeployed: >-
         set `chronos.user = nobody` or another user of the agents if Chronos is new, or `chronos.user = root` if it already
         runs
       keep: root

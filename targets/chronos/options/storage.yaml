@@ -52,7 +52,8 @@ options:
       # An instance with a name gets a path with that name, which no other program would have chosen.
       when: { is: [/chronos] }
       why: if the path differs from the one in use, Chronos starts without its jobs
-      help: >-
+      help: set `zk_path = "/chronos"`
+      helpIfDeployed: >-
         set `zk_path = "/chronos"` if Chronos is new or mesosc has deployed it, or `zk_path = "/chronos/state"` if it already
         runs with its own default
       keep: '"/chronos"'

@@ -190,7 +190,8 @@ options:
     unsafeDefault:
       when: { option: DS_MYSQL, is: "true" }
       why: M3s would use the published password "password" for the database that stores all of Kubernetes' state
-      help: >-
+      help: set `DS_MYSQL_PASSWORD = secret("env:DS_MYSQL_PASSWORD")`
+      helpIfDeployed: >-
         set `DS_MYSQL_PASSWORD = secret("env:DS_MYSQL_PASSWORD")` for a new cluster, or `DS_MYSQL_PASSWORD = unset` to keep a
         running one's password until you have changed it in MySQL
       keep: unset
@@ -292,6 +293,9 @@ options:
     unsafeDefault:
       why: its tasks would run as root on the agents
       help: >-
+        set `FRAMEWORK_USER = nobody` or another user of the agents if the tasks need no privileges, or
+        `FRAMEWORK_USER = root` if they do
+      helpIfDeployed: >-
         set `FRAMEWORK_USER = nobody` or another user of the agents if the tasks need no privileges, or
         `FRAMEWORK_USER = root` if they do, or if M3s already runs
       keep: root
@@ -581,7 +585,8 @@ options:
     sensitive: true
     unsafeDefault:
       why: M3s would use the published token 123456789, with which anyone can join the Kubernetes cluster as a server
-      help: >-
+      help: set `K3S_TOKEN = secret("env:K3S_TOKEN")`
+      helpIfDeployed: >-
         set `K3S_TOKEN = secret("env:K3S_TOKEN")` for a new cluster, or `K3S_TOKEN = unset` to keep a running one's token until you
         have rotated it
       keep: unset

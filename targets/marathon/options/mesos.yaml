@@ -284,7 +284,8 @@ options:
     unsafeDefault:
       when: { option: mesos_user, is: root }
       why: every app without its own `user` would run as root on the agents
-      help: >-
+      help: set `mesos_user = nobody` or another user of the agents; the user can't change later
+      helpIfDeployed: >-
         set `mesos_user = nobody` or another user of the agents if Marathon is new, or `mesos_user = root` if mesosc has
         deployed it, because the user can't change later
       keep: root

@@ -149,6 +149,9 @@ options:
       why: its tasks would run as root on the agents
       help: >-
         set `FRAMEWORK_USER = nobody` or another user of the agents if the tasks need no privileges, or
+        `FRAMEWORK_USER = root` if they do
+      helpIfDeployed: >-
+        set `FRAMEWORK_USER = nobody` or another user of the agents if the tasks need no privileges, or
         `FRAMEWORK_USER = root` if they do, or if mesos-compose already runs
       keep: root
 

@@ -20,6 +20,6 @@ test.skipIf(lacks("openssl"))("each node gets its certificate, without a diagnos
   const source = readFileSync(join(import.meta.dirname, "../../../docs/examples/mesos-tls.mesos"), "utf8");
   const output = await runInBash(script, { folder: temporaryFolder({ "cluster.mesos": source }) });
   // The example encrypts the connections, but doesn't authenticate frameworks.
-  expect(output.match(/^\w+\[[\w-]+\]:/gm)).toEqual(["information[tasks-unrestricted]:"]);
+  expect(output.match(/^\w+\[[\w-]+\]:/gm)).toEqual(["notice[tasks-unrestricted]:"]);
   expect(output).toMatch(/^m\[1\.\.3\] .*\n3 nodes .* in out$/m);
 });

@@ -8,6 +8,7 @@ import { daemonTitle } from "../../model/role-title.ts";
 import { daemonSoftware, type Tarball } from "../../model/software.ts";
 import { settingSpan } from "../../model/spans.ts";
 import { declareCheck, type Finding } from "../check.ts";
+import { currentVersion } from "../versions/lifecycle.ts";
 
 export default declareCheck({
   code: "install-incomplete",
@@ -79,7 +80,8 @@ function* tarballProblems({ url, sha512, prefix }: Tarball, member: Member): Ite
       severity: "error",
       message: `installing the tarball of ${role.target.title} requires an explicit version`,
       label: "no `version`",
-      help: advise`choose the version to install; if the cluster is already deployed, set ${assignment(role, "version", release)}`,
+      help: advise`choose the version to install, such as ${assignment(role, "version", currentVersion(role.target) ?? release)}`,
+      helpIfDeployed: advise`choose the version to install; if the cluster is already deployed, set ${assignment(role, "version", release)}`,
     };
   } else if (!prefix.includes(release)) {
     yield {

@@ -30,11 +30,13 @@ ensemble main on z[1..3] { packaging = tarball  version = 3.9.7 }`,
     const { name } = first.platform;
     const isSetElsewhere = cluster.nodes.some(({ lacksOs }) => lacksOs !== true);
     const scope = isSetElsewhere ? ` for ${formatList(nodes.map((node) => node.name))}` : "";
+    const help = "set `os` in the cluster block to one of the names that `mesosc explain os` lists";
     yield {
       span: isSetElsewhere ? first.span : cluster.span,
       message: `\`os\` isn't set${scope}`,
       label: "no `os`",
-      help: advise`set \`os\` in the cluster block to one of the names that \`mesosc explain os\` lists;\nif the cluster was deployed without it, ${assignment(clusterOwner, "os", name)} keeps its files`,
+      help,
+      helpIfDeployed: advise`${help};\nif the cluster was deployed without it, ${assignment(clusterOwner, "os", name)} keeps its files`,
       fix: addClusterSetting(cluster, `os = ${name}`),
     };
   },

@@ -43,6 +43,9 @@ agents on a* {
       const rest = without(range, numbers);
       const isWritten = written !== undefined;
       const related = taken.filter(({ origin }) => isWritten && origin === "written");
+      const help = isWritten
+        ? `exclude the ports in use: ${spellRanges(rest, written)}`
+        : advise`use a different port, or exclude it from the offer: ${assignment(agent.role, ["resources", "ports"], `[${rest}]`)}`;
       yield {
         span: written ?? port.span,
         nodes,
@@ -50,11 +53,8 @@ agents on a* {
           isWritten ? "" : `, within the default range ${range.first} to ${range.last}`
         }`,
         label: isWritten ? `includes ${formatList(numbers.map(String))}` : "offered to tasks",
-        help: advise`${
-          isWritten
-            ? `exclude the ports in use: ${spellRanges(rest, written)}`
-            : advise`use a different port, or exclude it from the offer: ${assignment(agent.role, ["resources", "ports"], `[${rest}]`)}`
-        }; drain a running agent before you change its resources`,
+        help,
+        helpIfDeployed: advise`${help}; drain a running agent before you change its resources`,
         related: related.map((use) => ({ span: use.span, message: `port ${use.port}` })),
       };
     }

@@ -62,6 +62,7 @@ client kafka at 10.30.0.0/24`,
       message: `\`firewall\` isn't set${scope}: ${risk}`,
       label: "no `firewall`",
       help: firewall === undefined ? helpWithoutFirewall(nodes) : either([firewall, keepOpen], ";\nor "),
+      helpIfDeployed: firewall && either([firewall, advise`${keepOpen}; that changes no file on a host`], ";\nor "),
       fix: firewall && enableFirewall(cluster),
       otherFix: addClusterSetting(cluster, "firewall = none"),
     };
@@ -106,7 +107,7 @@ function describeHarm(roles: readonly Role[], { masters }: Cluster): string {
 }
 
 const none = assignment(clusterOwner, "firewall", "none");
-const keepOpen = advise`set ${none} if something else restricts the ports; that changes no file on a host`;
+const keepOpen = advise`set ${none} if something else restricts the ports`;
 
 function helpWithoutFirewall(nodes: readonly Node[]): Advice {
   const tooOld = nodes.filter(({ platform }) => !supportsFirewall(platform));

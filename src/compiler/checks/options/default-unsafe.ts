@@ -27,13 +27,14 @@ framework chronos on m[1..2] { chronos.user = nobody  jvm { version = 8 } }
     for (const facts of optionsWith(role.target, "unsafeDefault")) {
       const member = role.members.find((each) => hasUnsafeDefault(facts, each));
       if (member === undefined || facts.unsafeDefault === undefined) continue;
-      const { why, help, keep } = facts.unsafeDefault;
+      const { why, help, helpIfDeployed, keep } = facts.unsafeDefault;
       const key = optionKey(role.target, facts.name);
       yield {
         span: role.span,
         message: `the cluster file has to set \`${key}\` for ${roleTitle(role)}: ${why}`,
         label: `no \`${key}\``,
         help: targetAdvice(cluster, member, fill(help)),
+        helpIfDeployed: targetAdvice(cluster, member, helpIfDeployed && fill(helpIfDeployed)),
         fix: addSetting(role, `${key} = ${fill(keep)}`),
       };
     }

@@ -6,7 +6,7 @@ import type { EnsembleServer } from "../../model/cluster.ts";
 import { declareEnsembleCheck } from "../check.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { idSpan, nameOf } from "../../model/voters.ts";
-import { useRunningIds } from "../../diagnostics/wording.ts";
+import { adviseOnIds } from "../../diagnostics/deployed-advice.ts";
 
 export default declareEnsembleCheck({
   code: "myid-duplicate",
@@ -45,7 +45,10 @@ ensemble main on m[1..3] { ids = { m3: 2 } }
               ? `${both} have the same ZooKeeper server ID, ${id}, so only one of them can join the ensemble`
               : `${both} can issue the same session IDs, because their server IDs, ${first.id} and ${id}, have the same low byte`,
           label: `${first.id === id ? "already used by" : "same low byte as"} ${nameOf(first)}`,
-          help: `${useRunningIds}; otherwise, give one of them an unused ID${second.idKey === "label" ? "" : " in `ids`"}, such as ${free}`,
+          ...adviseOnIds(
+            `give one of them an unused ID${second.idKey === "label" ? "" : " in `ids`"}, such as ${free}`,
+            "; otherwise, ",
+          ),
           related: [{ span: idSpan(first), message: `${nameOf(first)} gets ID ${first.id} ${origin}` }],
           fix: spanText(span) === String(id) ? replaceText(span, String(free)) : undefined,
         };

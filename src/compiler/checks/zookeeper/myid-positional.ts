@@ -10,7 +10,7 @@ import { declareCheck } from "../check.ts";
 import { addSetting } from "../fixes.ts";
 import { numbersInNames } from "./myid-unstable.ts";
 import { findGaps, type Gap } from "./name-gaps.ts";
-import { useRunningIds } from "../../diagnostics/wording.ts";
+import { adviseOnIds } from "../../diagnostics/deployed-advice.ts";
 
 export default declareCheck({
   code: "myid-positional",
@@ -21,7 +21,7 @@ export default declareCheck({
   title: "server IDs that depend on whether a server was removed",
   why: `By default, a server's ID is its position in the selector, not the number in its name. If \`zk[1..5]\` becomes \`zk[1,3,4]\`, zk3 gets the ID that zk2 had. Servers that disagree about IDs can lose their quorum or elect two leaders.
 
-So if the numbers in the names have a gap, as in \`zk[1,3,4]\` or \`zk[2..4]\`, \`ids\` has to state the IDs. A server of another ensemble fills a gap, and a series may start at a round number or right after it, as in \`zk[0..2]\` or \`node[101..103]\`.
+So if the numbers in the names have a gap, as in \`zk[1,3,4]\` or \`zk[2..4]\`, \`ids\` has to state the IDs. A server of another ensemble fills a gap, and a series may start at a multiple of 10 or right after it, as in \`zk[0..2]\` or \`node[101..103]\`.
 
 If the servers are running, use the IDs in their \`myid\` files. The quick fix writes the positions, which is right if the ensemble was deployed with this selector.`,
   bad: `
@@ -38,17 +38,19 @@ masters on m*`,
       const positions = keptIds(ensemble, new Map());
       const byName = keptIds(ensemble, numbersInNames(ensemble.servers));
       const written = blockSetting(ensemble, "ids")?.value?.span;
+      const choices = either(
+        [
+          advise`by position: ${assignment(ensemble, "ids", positions)}`,
+          byName !== positions && advise`by name: ${assignment(ensemble, "ids", byName)}`,
+        ],
+        "\n",
+      );
       yield {
         span: selectorSpan(ensemble),
         message: `${found.name} would get server ID ${found.id} from its position, but its name suggests that ${found.missing} was removed`,
         label: "IDs follow the order of the selector",
-        help: either(
-          [
-            advise`${useRunningIds}\nby position: ${assignment(ensemble, "ids", positions)}`,
-            byName !== positions && advise`by name: ${assignment(ensemble, "ids", byName)}`,
-          ],
-          "\n",
-        ),
+        ...adviseOnIds(choices, "\n"),
+        help: advise`state the IDs in the block of the ensemble\n${choices}`,
         fix: written === undefined ? addSetting(ensemble, `ids = ${positions}`) : replaceText(written, positions),
       };
     }

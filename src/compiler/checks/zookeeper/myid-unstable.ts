@@ -1,7 +1,7 @@
 // myid-unstable: a ZooKeeper server ID that a change to generated data could move to a different host.
 import { advise, assignment } from "../../diagnostics/advice.ts";
 import { replaceText } from "../../diagnostics/code.ts";
-import { formatList, useRunningIds } from "../../diagnostics/wording.ts";
+import { formatList } from "../../diagnostics/wording.ts";
 import { numberInName } from "../../link/roles/ids.ts";
 import type { EnsembleServer } from "../../model/cluster.ts";
 import { blockSetting } from "../../model/member-settings.ts";
@@ -9,6 +9,7 @@ import { selectorSpan } from "../../model/spans.ts";
 import { keptIds } from "../changes/myid-changed.ts";
 import { declareEnsembleCheck } from "../check.ts";
 import { addSetting } from "../fixes.ts";
+import { adviseOnIds } from "../../diagnostics/deployed-advice.ts";
 
 export default declareEnsembleCheck({
   code: "myid-unstable",
@@ -40,7 +41,7 @@ ensemble main on m[1..3]
         ? `the server ${subject} of ${names} would move to a different host if the list of addresses is reordered`
         : `the server ${subject} of ${names} ${verb} on which other hosts exist`,
       label: isList ? "IDs follow the order of the list" : "IDs differ from the numbers in the names",
-      help: advise`${useRunningIds}; ${isList ? "use a map from node names to addresses, or " : ""}${advice}`,
+      ...adviseOnIds(advise`${isList ? "use a map from node names to addresses, or " : ""}${advice}`),
       fix: written === undefined ? addSetting(ensemble, `ids = ${map}`) : replaceText(written, map),
     };
   },

@@ -51,8 +51,9 @@ ensemble main on z[1..3]
         span: ensemble.span,
         message: `${damage}. Without it, a change of leader can lose acknowledged writes (${formatList(prevented.map(({ name }) => name))})`,
         label: `no safe default for \`${option}\``,
-        // Only the user knows whether the cluster is deployed, so there is no `fix`. Editors offer both alternatives.
-        help: either(
+        // Only the user knows whether the cluster is deployed, so there is no `fix`. Editors offer the alternatives of the help.
+        help: advise`use ${fixed}`,
+        helpIfDeployed: either(
           [
             advise`for a new cluster, use ${fixed}`,
             advise`to keep a cluster that mesosc has deployed as it is, set ${assignment(ensemble, option, value)}, which changes no file`,

@@ -31,7 +31,8 @@ ensemble main on z[1..3] { packaging = tarball  version = 3.9.7  prefix = "/root
       span: role.span,
       message: `${roleTitle(role)} requires \`user\`, because it ${need}`,
       label: "no `user`",
-      help: advise`set ${assignment(role, "user", "zookeeper")} if that user has access, or ${assignment(role, "user", "root")} for servers that already run as root`,
+      help: advise`set ${assignment(role, "user", "zookeeper")} if that user has access, or else ${assignment(role, "user", "root")}`,
+      helpIfDeployed: advise`set ${assignment(role, "user", "zookeeper")} if that user has access, or ${assignment(role, "user", "root")} for servers that already run as root`,
       fix: addSetting(role, "user = root"),
     };
   },

@@ -7,6 +7,7 @@ import { fileRange } from "../file-range.ts";
 import { listRepetitions } from "../repetitions.ts";
 import { sortDiagnostics } from "../sort.ts";
 import { escapeControls } from "../escape-controls.ts";
+import { severityNames } from "../wording.ts";
 
 const commands: Readonly<Record<Severity, string>> = { error: "error", warning: "warning", information: "notice" };
 
@@ -55,7 +56,7 @@ function logLine(diagnostic: Diagnostic): string {
   const words = [message, label, note?.replace("\n", "; "), listRepetitions(diagnostic)]
     .filter((part) => part !== undefined)
     .join("; ");
-  const head = diagnostic.allowed === undefined ? severity : "allowed";
+  const head = diagnostic.allowed === undefined ? severityNames[severity] : "allowed";
   return escapeControls(`${head}[${code}] ${file}:${range.start.line}:${range.start.column}: ${words}`);
 }
 

@@ -13,6 +13,7 @@ import { snippetRows, type Pointer } from "../snippet.ts";
 import { sortDiagnostics } from "../sort.ts";
 import { findSourcePasswords } from "../source-passwords.ts";
 import { escapeControls } from "../escape-controls.ts";
+import { severityNames } from "../wording.ts";
 
 /** All unsuppressed diagnostics, the allowed changes, and a summary line (`2 errors, 1 warning`). Empty if there are none. */
 export function printText(diagnostics: readonly Diagnostic[], palette: Palette = plain): string {
@@ -31,8 +32,19 @@ export function printInOrder(sorted: readonly Diagnostic[], palette: Palette): s
   const paragraphs = problems.map((problem) => printDiagnostic(problem, palette, secrets));
   const lines = printLines([...notices, ...allowedChanges], palette);
   if (lines !== "") paragraphs.push(lines);
-  const hint = notices.length > 0 ? "; for details, run `mesosc explain CODE FILE`" : "";
+  const hint = explainHint([...problems.filter(({ omitsAdvice }) => omitsAdvice === true), ...notices]);
   return [...paragraphs, `${palette.strong(summarize(counts))}${hint}\n`].join("\n");
+}
+
+/** Refers to the rest of the diagnostics that aren't printed in full. */
+function explainHint(abridged: readonly Diagnostic[]): string {
+  const [first, ...others] = new Set(abridged.map(explainCommand));
+  if (first === undefined) return "";
+  return `; for details, run ${others.length > 0 ? "a command such as " : ""}\`${first}\``;
+}
+
+function explainCommand({ code, explainArguments }: Diagnostic): string {
+  return `mesosc explain ${code.code}${explainArguments === undefined ? "" : ` ${explainArguments}`}`;
 }
 
 /** The text that every snippet must hide, even a snippet of a different diagnostic. */
@@ -52,7 +64,9 @@ function printLines(diagnostics: readonly Diagnostic[], palette: Palette): strin
 function printLine(diagnostic: Diagnostic, palette: Palette): string {
   const { code, severity, message } = describe(diagnostic);
   const head =
-    diagnostic.allowed === undefined ? palette[severity](`${severity}[${code}]`) : palette.aside(`allowed[${code}]`);
+    diagnostic.allowed === undefined
+      ? palette[severity](`${severityNames[severity]}[${code}]`)
+      : palette.aside(`allowed[${code}]`);
   return `${head}: ${escapeControls(message)} ${palette.frame(`(${startOf(diagnostic.span)})`)}`;
 }
 
@@ -78,7 +92,7 @@ export function printDiagnostic(
   const gutter = " ".repeat(String(Math.max(0, ...numbers)).length);
   const framed = (number: string, bar: string, text: string) => `${palette.frame(number + bar)} ${text}`.trimEnd();
   const lines = [
-    `${palette[severity](`${severity}[${code}]`)}${palette.strong(`: ${escapeControls(message)}`)}`,
+    `${palette[severity](`${severityNames[severity]}[${code}]`)}${palette.strong(`: ${escapeControls(message)}`)}`,
     ...snippets.flatMap(({ position: start, rows }) => [
       framed(gutter, "┌─", start),
       ...rows.map((row) =>

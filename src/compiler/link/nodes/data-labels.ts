@@ -128,10 +128,14 @@ function findServerId(key: string, owners: readonly NodeDraft[], { roles }: Decl
       ({ node }) => servers.has(node) && contradictsId(key, { nodes: new Set([node.name]) }, role),
     );
     if (draft === undefined) continue;
-    const help = adviseOnIdLabel(key, role);
+    const advice = adviseOnIdLabel(key, role);
     return {
       draft,
-      words: { message: `\`${key}\` doesn't set the server ID of ${draft.node.name}`, label: "only a label", help },
+      words: {
+        message: `\`${key}\` doesn't set the server ID of ${draft.node.name}`,
+        label: "only a label",
+        ...advice,
+      },
     };
   }
   return undefined;

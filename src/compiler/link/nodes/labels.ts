@@ -2,7 +2,7 @@
 import { isIPv4, isIPv6 } from "../../catalog/ip-address.ts";
 import { diagnose, type Fix, type Words } from "../../diagnostics/code.ts";
 import { mistyped, nearest } from "../../diagnostics/nearest.ts";
-import { didYouMean, useRunningIds } from "../../diagnostics/wording.ts";
+import { didYouMean } from "../../diagnostics/wording.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { memoizeByText, memoizeText } from "../../../support/memoize.ts";
 import type { Ensemble, Node, Role } from "../../model/cluster.ts";
@@ -25,6 +25,7 @@ import { firewallSettings } from "./firewall.ts";
 import { describeMembership, readIntent } from "./membership-labels.ts";
 import { addressFields } from "./node-data.ts";
 import type { NodeDraft, Nodes } from "./nodes.ts";
+import { adviseOnIds } from "../../diagnostics/deployed-advice.ts";
 
 /** Short names are often similar by chance: `unit` need not be a misspelled `init`. */
 const minLength = 5;
@@ -267,12 +268,14 @@ function describeServerId(key: string, owner: Owner, { roles }: Declared): (Word
       each.kind === "ensemble" && (isCertain ? nodesIn(each, owner).length > 0 : contradictsId(key, owner, each)),
   );
   if (role === undefined) return undefined;
-  const help = adviseOnIdLabel(key, role);
-  return { message: `\`${key}\` has no effect in a node block`, label: "not the server's ID", help, isCertain };
+  const advice = adviseOnIdLabel(key, role);
+  return { message: `\`${key}\` has no effect in a node block`, label: "not the server's ID", ...advice, isCertain };
 }
 
-export function adviseOnIdLabel(key: string, role: Role): string {
-  return `${useRunningIds}; to take them from this label, write \`ids = "\${node.${key}}"\` in the block of ${roleTitle(role)}`;
+export function adviseOnIdLabel(key: string, role: Role): Pick<Words, "help" | "helpIfDeployed"> {
+  return adviseOnIds(
+    `to take the IDs from this label, write \`ids = "\${node.${key}}"\` in the block of ${roleTitle(role)}`,
+  );
 }
 
 /** The label that looks like a server ID, and is a different number on each of the nodes. */

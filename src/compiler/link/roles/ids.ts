@@ -4,7 +4,7 @@ import { rejectValue } from "../../catalog/types/text.ts";
 import { plainText, type Datum, type DatumEntry } from "../../catalog/datum.ts";
 import type { Report } from "../../catalog/value-type.ts";
 import { diagnose, type Diagnostic } from "../../diagnostics/code.ts";
-import { didYouMean, formatList, useRunningIds } from "../../diagnostics/wording.ts";
+import { didYouMean, formatList } from "../../diagnostics/wording.ts";
 import { type Span, inClusterFile } from "../../text/source.ts";
 import { myidMissing, myidRange, myidUnknown } from "../codes.ts";
 import { withoutQuotes } from "../names/findings.ts";
@@ -18,6 +18,7 @@ import type { SelectedNode, Selection } from "../nodes/selectors.ts";
 import type { LinkContext } from "../context.ts";
 import { asTyped } from "../values/json-text.ts";
 import { findIdLabel } from "../nodes/labels.ts";
+import { adviseOnIds } from "../../diagnostics/deployed-advice.ts";
 
 /** 0 is accepted here, and the check `myid-zero` warns about it. */
 const lowestId = 0;
@@ -145,7 +146,7 @@ function diagnoseUnnumbered(
     label: names.some(isAddressName)
       ? "an address doesn't give an ID"
       : `no number from 1 to ${highestId} at the end of the name`,
-    help: `${useRunningIds}; ${remedy}${orLabel}`,
+    ...adviseOnIds(`${remedy}${orLabel}`),
   };
   const fix = written === undefined ? { title: `Add \`${setting}\``, edits: [addItem(syntax, setting)] } : undefined;
   return diagnose(myidMissing, selector, words, { fix });
@@ -190,9 +191,16 @@ function readId(node: string, datum: Datum, report: Report): number | undefined 
   if (id < lowestId || !Number.isSafeInteger(id)) return report(invalidId(node, text, datum.span));
   if (id > highestId) {
     const message = `${node} has ZooKeeper server ID ${id}, which is above the documented limit of ${highestId}`;
-    const help = "in a running ensemble, keep the ID and allow this warning";
+    const label = `should be between 1 and ${highestId}`;
+    const helpIfDeployed = "in a running ensemble, keep the ID and allow this warning";
     report(
-      diagnose(myidRange, datum.span, { message, label: `should be between 1 and ${highestId}`, help, nodes: [node] }),
+      diagnose(myidRange, datum.span, {
+        message,
+        label,
+        help: "choose a lower ID, before the first rollout",
+        helpIfDeployed,
+        nodes: [node],
+      }),
     );
   }
   return id;

@@ -11,7 +11,7 @@ import { escapeControls } from "../../../compiler/diagnostics/escape-controls.ts
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { keepVerifiedFixes, listDiagnostics } from "../../../compiler/workspace/verify-fixes.ts";
 import { realDisk } from "../../../compiler/workspace/real-disk.ts";
-import { alreadyRead, analyzeFiles } from "../analyze-files.ts";
+import { alreadyRead, analysisRequest, analyzeFiles } from "../analyze-files.ts";
 import { sourceTest, withoutIncludedFiles } from "../included-files.ts";
 import { withExamples, withSection, type CliCommand, type Call } from "../command.ts";
 import { checkOperands, daemonOperands, type CheckOperands } from "../check-operands.ts";
@@ -19,6 +19,7 @@ import { UsageError, type CliContext, type ExitCode } from "../../../compiler/cl
 import { repeatable, repeated, sharedFlag, single, withClusterFlags } from "../flags.ts";
 import { defaultComparison } from "../history-reader.ts";
 import type { CheckResults, ClusterResults, DaemonFilesResult } from "../check-results.ts";
+import { explainArgumentsFor } from "../../../compiler/workspace/workspace.ts";
 
 export const check: CliCommand = {
   name: "check",
@@ -116,12 +117,14 @@ async function checkFiles(
   }
 
   const analyses = withoutIncludedFiles(clusters.analyses, cli.folder);
+  // The files of a daemon are checked together, so `explain` needs all of them.
+  const explainArguments = explainArgumentsFor(otherOperands, analysisRequest(cli, flags));
   const all = [
     ...inputs.settingsErrors,
     ...(unread.length === 0 ? [] : (await import("../check-daemon-files.ts")).reportUnread(unread)),
     ...analyses.flatMap(printsFixes ? keepVerifiedFixes : listDiagnostics),
     ...compareClusters(analyses),
-    ...(daemonFiles?.diagnostics ?? []),
+    ...(daemonFiles?.diagnostics.map((each) => ({ ...each, explainArguments })) ?? []),
   ];
   const diagnostics = flags["omitAllowed"] === true ? all.filter(({ allowed }) => !allowed) : all;
   return { analyses, fixed: clusters.fixed, daemonFiles, diagnostics };

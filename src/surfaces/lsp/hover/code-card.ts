@@ -4,9 +4,10 @@ import { exampleText, examplesOf } from "../../../compiler/diagnostics/examples.
 import type { Code } from "../../../compiler/diagnostics/code.ts";
 import { allowingAdvice } from "../../explain/allowing-advice.ts";
 import { codeBlock } from "../../../support/markdown.ts";
+import { severityNames } from "../../../compiler/diagnostics/wording.ts";
 
 export function codeSummary({ code, severity, title, why }: Pick<Code, "code" | "severity" | "title" | "why">): string {
-  return `**\`${code}\`** · ${severity}: ${title}\n\n${why.split(/\n{2,}/)[0] ?? ""}`;
+  return `**\`${code}\`** · ${severityNames[severity]}: ${title}\n\n${why.split(/\n{2,}/)[0] ?? ""}`;
 }
 
 /** The Markdown version of the `mesosc explain CODE` page. */
@@ -18,7 +19,7 @@ export function codePage(name: string): string {
   const { text, comment } = allowingAdvice(code);
   const parts = [
     `# ${name}`,
-    `${severity}: ${title}`,
+    `${severityNames[severity]}: ${title}`,
     why,
     "## Incorrect",
     exampleText(bad.lines, fenced),

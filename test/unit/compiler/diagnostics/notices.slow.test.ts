@@ -24,7 +24,7 @@ function run(words: string, cluster: string, severities: Readonly<Record<string,
   return mesosc(words.split(" "), { folder });
 }
 
-const headings = (messages: string): readonly string[] => messages.match(/^\w+\[.*?\]|^note: .*/gm) ?? [];
+const headings = (messages: string): readonly string[] => messages.match(/^\w+\[.*?\]|^notice: .*/gm) ?? [];
 
 describe("the ranking", () => {
   const versions = "ZooKeeper 3.4.6 (end of life, critical security advisories) and Mesos 0.23.0 (end of life)";
@@ -33,17 +33,17 @@ describe("the ranking", () => {
     const { exitCode, messages } = await run(words, walkthrough);
     expect([exitCode, ...headings(messages)]).toEqual([
       0,
-      "information[tasks-unrestricted]",
-      "information[framework-single]",
-      `note: the cluster runs ${versions}; run \`mesosc check\` for details`,
+      "notice[tasks-unrestricted]",
+      "notice[framework-single]",
+      `notice: the cluster runs ${versions}; run \`mesosc check\` for details`,
     ]);
   });
 
   test("the picture has the same findings", async () => {
     const { results } = await run("graph", walkthrough);
     expect(results).toContain("3 findings");
-    expect(results).toContain("1, information: anyone who can connect");
-    expect(results).toContain(`3, information: the cluster runs ${versions}`);
+    expect(results).toContain("1, notice: anyone who can connect");
+    expect(results).toContain(`3, notice: the cluster runs ${versions}`);
   });
 
   test("security comes first, wherever it is in the file, and in a plan too", async () => {
@@ -55,8 +55,8 @@ agents on m1 { work_dir = "/srv/agent" }`;
     const folder = temporaryFolder({ "cluster.mesos": cluster });
     await mesosc(["compile"], { folder });
     expect(headings((await mesosc(["plan"], { folder })).messages).slice(0, 2)).toEqual([
-      "information[tasks-unrestricted]",
-      "information[service-not-enabled]",
+      "notice[tasks-unrestricted]",
+      "notice[service-not-enabled]",
     ]);
   });
 
@@ -131,7 +131,7 @@ describe("a setting that changes nothing", () => {
     const severities = { "runs-as-root": "error" };
     expect((await run("check --strict", servers("version = 3.9.7"), severities)).exitCode).toBe(0);
     const { exitCode, results } = await run("check --strict", servers("version = 3.9.7  user = root"), severities);
-    expect([exitCode, ...headings(results)]).toEqual([0, "information[runs-as-root]"]);
+    expect([exitCode, ...headings(results)]).toEqual([0, "notice[runs-as-root]"]);
   });
 });
 
@@ -142,9 +142,10 @@ describe("in text", () => {
     const [frame = "", notices = "", summary] = (await run("check", withWarning)).results.split("\n\n");
     expect(frame).toMatch(/^warning\[.*\n.*┌─ cluster.mesos/);
     expect(notices.split("\n")).toHaveLength(5);
-    for (const line of notices.split("\n"))
-      expect(line).toMatch(/^information\[[a-z-]+\]: .* \(cluster.mesos:\d+:\d+\)$/);
-    expect(summary).toBe("1 warning, 5 notices; for details, run `mesosc explain CODE FILE`\n");
+    for (const line of notices.split("\n")) expect(line).toMatch(/^notice\[[a-z-]+\]: .* \(cluster.mesos:\d+:\d+\)$/);
+    expect(summary).toBe(
+      "1 warning, 5 notices; for details, run a command such as `mesosc explain version-end-of-life cluster.mesos`\n",
+    );
   });
 
   test("`explain` shows the source line and the help for a cluster file", async () => {
@@ -159,7 +160,7 @@ describe("in text", () => {
     const folder = temporaryFolder({
       "zoo.cfg": "dataDir=/var/lib/zookeeper\nclientPort=2181\nreconfigEnabled=true\n",
     });
-    const [, code = ""] = /^information\[(.*?)\]/m.exec((await mesosc(["check", "zoo.cfg"], { folder })).results) ?? [];
+    const [, code = ""] = /^notice\[(.*?)\]/m.exec((await mesosc(["check", "zoo.cfg"], { folder })).results) ?? [];
     expect((await mesosc(["explain", code, "zoo.cfg"], { folder })).results).toMatch(/In zoo.cfg:[^]*┌─ zoo.cfg/);
   });
 });

@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 import type { Analysis } from "../../../../src/compiler/analysis.ts";
 import { describe as inWords } from "../../../../src/compiler/diagnostics/describe.ts";
 import { specificAnalysisOf, type Files } from "../../../helpers/analyze.ts";
+import { analyze } from "../../../../src/compiler/analysis.ts";
 
 const servers = {
   ash: { ip: "10.0.0.1", groups: ["zk"], zoo_id: 7, site: "Zürich" },
@@ -54,7 +55,10 @@ describe("IDs from a label", () => {
       const data = Object.fromEntries(
         Object.values(servers).map((host, index) => [form.replace("N", `${index + 1}`), host]),
       );
-      const [diagnostic] = analyzed(`${head}ensemble main on *`, data).diagnostics;
+      const [diagnostic] = analyze({
+        ...analyzed(`${head}ensemble main on *`, data).input,
+        mayBeDeployed: true,
+      }).diagnostics;
       expect(diagnostic?.code.code).toBe("myid-missing");
       expect(diagnostic && inWords(diagnostic).help).toMatch(
         /^if the servers.*myid files.*`ids = "\$\{node.zoo_id\}"`/,

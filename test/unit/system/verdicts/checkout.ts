@@ -196,7 +196,8 @@ export class Checkout {
 /** Reads the diagnostics that a command prints for a terminal. */
 export function findingsIn(output: string): readonly Finding[] {
   return output.split(/^(?=\w+\[[\w-]+\]: )/m).flatMap((text) => {
-    const [, severity, code] = /^(error|warning|information)\[([\w-]+)\]: /.exec(text) ?? [];
+    const [, word, code] = /^(error|warning|notice)\[([\w-]+)\]: /.exec(text) ?? [];
+    const severity = word === "notice" ? "information" : word;
     const [, file = "", line] = /(?:┌─ |\()(\S+):(\d+):\d+\)?$/m.exec(text) ?? [];
     return severity === undefined || code === undefined ? [] : [{ code, severity, text, file, line: Number(line) }];
   });

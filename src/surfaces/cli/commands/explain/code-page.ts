@@ -10,6 +10,7 @@ import { messageJson, messageList } from "./message-page.ts";
 import type { LogMessage } from "../../../../operations/logs/known-messages.ts";
 import { allowingAdvice } from "../../../explain/allowing-advice.ts";
 import { wrapText } from "../../../../support/wrap.ts";
+import { severityNames } from "../../../../compiler/diagnostics/wording.ts";
 
 /** A diagnostic code, or the code of an output problem, which has no examples. */
 export type PageCode = Pick<Code, "code" | "severity" | "allowable" | "title" | "why"> &
@@ -37,7 +38,7 @@ export function codePage(
   const examples = code.bad !== undefined ? Object.entries(examplesOf(code)) : [];
   const { text, comment } = allowingAdvice(code);
   const parts = [
-    `${paint(`${code.severity}[${code.code}]`)}${palette.strong(`: ${code.title}`)}`,
+    `${paint(`${severityNames[code.severity]}[${code.code}]`)}${palette.strong(`: ${code.title}`)}`,
     ...blocksOf(code.why).map(blockText),
     ...(messages.length === 0 ? [] : [palette.strong("Related runtime errors:"), messageList(messages)]),
     ...examples.flatMap(([kind, { lines, whole }]) => [
@@ -92,7 +93,7 @@ const headings = new Map([
   ["targets", "Targets"],
   ["settings", "mesosc.json"],
 ]);
-const letters = { error: "E", warning: "W", information: "I" };
+const letters = { error: "E", warning: "W", information: "N" };
 
 /** Prints one line per code, grouped by `layer`, the source directory that declares it. */
 export function listOfCodes(all: readonly (PageCode & { readonly layer: string })[], palette: Palette): string {
@@ -103,5 +104,5 @@ export function listOfCodes(all: readonly (PageCode & { readonly layer: string }
       .map(({ code, severity, title }) => `  ${palette[severity](letters[severity])} ${code.padEnd(column)}  ${title}`);
     return `${palette.strong(heading)}\n${lines.join("\n")}\n`;
   });
-  return `${sections.join("\n")}\nE = error, W = warning, I = information (a notice)\n\nRun \`mesosc explain CODE\` for details, or \`mesosc explain DAEMON\` for the options\nof a daemon.\n`;
+  return `${sections.join("\n")}\nE = error, W = warning, N = notice\n\nRun \`mesosc explain CODE\` for details, or \`mesosc explain DAEMON\` for the options\nof a daemon.\n`;
 }

@@ -232,7 +232,7 @@ async function codeAnswer(code: PageCode, paths: readonly string[], flags: Flags
 
 function codeNamed(name: string): PageCode | undefined {
   // Accepts a code as `check` prints it: `error[quorum-wrong]:`.
-  const wanted = name.replace(/^(?:error|warning|information)?\[(.*)\]:?$/, "$1");
+  const wanted = name.replace(/^(?:error|warning|notice|information)?\[(.*)\]:?$/, "$1");
   return codes.get(wanted) ?? outputProblems.find(({ code }) => code === wanted);
 }
 

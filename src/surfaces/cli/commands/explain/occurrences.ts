@@ -31,7 +31,7 @@ export async function printOccurrences(
 
 async function checkPaths(paths: readonly string[], flags: Flags, cli: CliContext): Promise<readonly Diagnostic[]> {
   const { clusterFiles, others, texts } = await checkOperands(paths, cli);
-  const more = { disk: alreadyRead(texts, cli), comparisonOf: defaultComparison(cli, flags) };
+  const more = { disk: alreadyRead(texts, cli), comparisonOf: defaultComparison(cli, flags), mayBeDeployed: true };
   const analyses = await analyzeFiles(cli, clusterFiles, flags, more);
   const inClusterFiles = analyses.flatMap(({ diagnostics, allowed }) => [...diagnostics, ...allowed]);
   if (others.length === 0) return inClusterFiles;

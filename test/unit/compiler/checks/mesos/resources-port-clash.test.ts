@@ -26,6 +26,6 @@ testMessages("resources-port-clash", {
 
 test("the help shows the remaining ranges", () => {
   expect(help("resources-port-clash", "agents on m1 { resources { ports = [2000..3888] } }")).toBe(
-    "exclude the ports in use: 2000..2180, 2182..2887, 2889..3887; drain a running agent before you change its resources",
+    "exclude the ports in use: 2000..2180, 2182..2887, 2889..3887",
   );
 });

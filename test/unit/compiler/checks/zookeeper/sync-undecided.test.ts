@@ -22,7 +22,7 @@ node z3 at 127.0.0.3 ${third}
 ensemble main on z* { ${block} }
 `;
 
-const analyzed = (source: string) => analysisOf(source, { unstated: true });
+const analyzed = (source: string) => analysisOf(source, { unstated: true, mayBeDeployed: true });
 const codesOf = (source: string): readonly string[] => analyzed(source).diagnostics.map(({ code }) => code.code);
 const errorsOf = (source: string): readonly string[] =>
   analyzed(source)

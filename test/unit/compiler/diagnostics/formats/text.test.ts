@@ -194,7 +194,7 @@ test("the last line counts the diagnostics by severity", () => {
     sample(spanOf(text, "d"), {}, "information"),
   ];
   expect(printText(diagnostics).split("\n").at(-2)).toBe(
-    "2 errors, 1 warning, 1 notice; for details, run `mesosc explain CODE FILE`",
+    "2 errors, 1 warning, 1 notice; for details, run `mesosc explain sample-code`",
   );
 });
 

@@ -92,7 +92,7 @@ test.each<[string, Damage]>([
   // These IDs differ from the compiled ones, which only a comparison could find.
   writeCluster(path("c.mesos"), after.replace("zk*", "zk* { ids = { zk2: 1, zk3: 2, zk4: 3 } }"));
   const { exitCode, results } = await run("check", "--strict", "prod/c.mesos");
-  expect(results).toContain("information[comparison-skipped]");
+  expect(results).toContain("notice[comparison-skipped]");
   expect(exitCode).toBe(0);
 });
 
