@@ -19,6 +19,7 @@ variables:
 # Chronos passes `master` to libmesos, which reads the file. apache/mesos: src/master/detector/detector.cpp
 fileUrls: { master: 2.0.1 }
 assumedRelease: 3.0.2
+testedReleases: [3.0.2]
 numbers: { storedAs: int32 }
 defaultPackaging: { "*": mesosphere }
 derived:

@@ -184,6 +184,7 @@ freeVariables: [MARATHON_APP*]
 variables:
   - { from: libprocess, prefix: LIBPROCESS_, program: mesos }
 assumedRelease: 1.11.24
+testedReleases: [1.9.109]
 numbers: { storedAs: int32 }
 defaultPackaging: { "*": mesosphere }
 derived:

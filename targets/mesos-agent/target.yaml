@@ -136,6 +136,7 @@ lifecycle:
     - https://attic.apache.org/projects/mesos.html
 
 assumedRelease: 1.11.0
+testedReleases: [1.11.0, 1.11.0-0.9.0]
 environmentPrefix: MESOS_
 freeVariables: [MESOS_NATIVE_*]
 fileUrls: { master: 0.20.0, "*": 0.22.0 }

@@ -249,6 +249,7 @@ lifecycle:
     - https://www.openwall.com/lists/oss-security/2026/09/15/5 (CVE-2026-79993)
 
 assumedRelease: 3.8.0
+testedReleases: [3.8.0, 3.9.3, 3.9.7, 3.10.0]
 numbers: { storedAs: int32, overflow: tolerated }
 defaultPackaging: { debian: debian, redhat: tarball }
 

@@ -16,8 +16,9 @@ import {
 import { membersOf, membersOn, type Cluster, type Member, type Role } from "../model/cluster.ts";
 import { layoutOf } from "../model/layout-of.ts";
 import { effectiveValue, optionOf, withRelease, wordsOf } from "../model/member-settings.ts";
-import { recommendedVersion } from "../model/recommended-version.ts";
-import { versionConflicts } from "./mesos/version-conflicts.ts";
+import { hasPackage, recommendedVersion } from "../model/recommended-version.ts";
+import { supportsCgroups } from "../model/cgroups-limits.ts";
+import { versionConflicts, type VersionConflict } from "./mesos/version-conflicts.ts";
 import { advisoriesOf } from "./versions/lifecycle.ts";
 import { existingFilesAt, settingsIn, spell } from "../diagnostics/spell.ts";
 import { formatList } from "../diagnostics/wording.ts";
@@ -100,7 +101,16 @@ function suggestMesosVersion(cluster: Cluster, member: Member, version: Version)
   const frameworkAtVersion = { ...member.role, members: [withRelease(member, version)] };
   const [conflict] = versionConflicts(frameworkAtVersion, cluster.masters);
   if (conflict === undefined) return undefined;
-  return advise`Mesos ${versionAdvice(cluster, [conflict.other], conflict.needs.version)}`;
+  return advise`Mesos ${requiredMesosAdvice(cluster, conflict)}`;
+}
+
+/** A version of Mesos that the framework accepts: a tested one, or else the closest. */
+export function requiredMesosAdvice(cluster: Cluster, { other, accepts, needs }: VersionConflict): Advice {
+  const accepted = other.role.target.releases.filter((each) => inVersionRange(accepts, each));
+  const mesos = cluster.roles.filter(({ target }) => target.program === other.role.target.program);
+  const peers = mesos.flatMap(({ members }) => members.slice(0, 1));
+  const usable = accepted.filter((version) => peers.every((each) => keepsOptions(each, version)));
+  return versionAdvice(cluster, [other], testedUpgrade(other, usable) ?? needs.version);
 }
 
 function provides(packaging: string, version: Version, member: Member): boolean {
@@ -143,7 +153,21 @@ export function suggestVersion(
   const isVulnerable = canSet && advisoriesOf(member.role.target, best.version).length > 0;
   const series = releases.filter((each) => isVulnerable && seriesOf(each) === seriesOf(best.version));
   const { version, remark } = recommendedVersion([member], series.filter(isWorking).reverse()) ?? best;
-  return versionAdvice(cluster, [member], version, { qualifier: allWork ? " or newer" : "", remark });
+  const qualifier = allWork ? " or newer" : "";
+  const tested = testedUpgrade(member, later.filter(isWorking));
+  return versionAdvice(cluster, [member], tested ?? version, { qualifier, remark: tested === undefined ? remark : "" });
+}
+
+/** The first candidate that is tested, has no critical advisory, and that the member's host can install and run. */
+function testedUpgrade(member: Member, candidates: readonly Version[]): Version | undefined {
+  const { target } = member.role;
+  return candidates.find(
+    (version) =>
+      target.testedReleases?.includes(version) === true &&
+      advisoriesOf(target, version).length === 0 &&
+      hasPackage(member, version) &&
+      supportsCgroups(withRelease(member, version)),
+  );
 }
 
 /**
@@ -206,8 +230,10 @@ export function targetAdvice(cluster: Cluster, member: Member, help: string | un
 
 function parseRecommendation(cluster: Cluster, member: Member, text: string): Advice {
   if (text.startsWith("`")) return assignments(member.role, settingsIn(text));
-  // "1.5 or newer" becomes the first release since 1.5, followed by " or newer".
+  // "1.5 or newer" becomes a tested version, or else the first one since 1.5, followed by " or newer".
   const [since = ""] = text.split(" ");
-  const version = member.role.target.releases.find((each) => inVersionRange({ since }, each)) ?? since;
+  const later = member.role.target.releases.filter((each) => inVersionRange({ since }, each));
+  const usable = text === since ? [] : later.filter((each) => keepsOptions(member, each));
+  const version = testedUpgrade(member, usable) ?? later[0] ?? since;
   return versionAdvice(cluster, [member], version, { qualifier: text.slice(since.length) });
 }

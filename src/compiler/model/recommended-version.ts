@@ -1,11 +1,21 @@
-// Chooses the version to recommend in a message, preferring one that the hosts can install.
+// Chooses the version to recommend in a message, preferring one that is tested and that the hosts can install.
 import { inVersionRange, type Version } from "../catalog/version.ts";
+import type { DaemonTarget } from "../targets/target.ts";
 import type { Member } from "./cluster.ts";
 
 export interface RecommendedVersion {
   readonly version: Version;
   /** Follows the version in a message: empty, or ` (no package for Ubuntu 14.04)`. */
   readonly remark: string;
+}
+
+/** The candidates that are tested against the real daemon. If none is, all of them. */
+export function preferTested(
+  { testedReleases = [] }: DaemonTarget,
+  candidates: readonly Version[],
+): readonly Version[] {
+  const tested = candidates.filter((version) => testedReleases.includes(version));
+  return tested.length > 0 ? tested : candidates;
 }
 
 /** The first of `candidates` that has a package for all `members`; otherwise the first one, with a remark. */
@@ -22,7 +32,7 @@ export function recommendedVersion(
 }
 
 /** True unless the data lists the version as unavailable. */
-function hasPackage(member: Member, version: Version): boolean {
+export function hasPackage(member: Member, version: Version): boolean {
   const { program, packagings } = member.role.target;
   const layoutIn = (name: string) => packagings[name]?.find((layout) => inVersionRange(layout, version));
   // If the member's packaging doesn't provide the version, try the other packagings.

@@ -218,7 +218,7 @@ export interface Traits {
   readonly "reads-digits-as-booleans"?: NonEmpty<VersionRange>;
   /** Doesn't start if a key of its configuration file is neither `true` nor `false`. Other versions read that as false. */
   readonly "rejects-invalid-booleans"?: NonEmpty<VersionRange>;
-  /** Sends the address in its own server line to the other servers as their way back to it, even if that is 0.0.0.0. */
+  /** Sends the address in its own server line to the other servers for their connections to it, even if that is 0.0.0.0. */
   readonly "advertises-wildcard-address"?: NonEmpty<VersionRange>;
   /** Can lose acknowledged writes, and has no setting that prevents it. Such a version is only used if the cluster file names it. */
   readonly "cannot-prevent-lost-writes"?: NonEmpty<VersionRange>;
@@ -265,6 +265,8 @@ export interface DaemonManifest {
    * Defaults to the newest.
    */
   readonly assumedRelease?: Version;
+  /** The versions that are tested against the real daemon, oldest first. Advice prefers them. */
+  readonly testedReleases?: Distinct<Version>;
   readonly lifecycle?: LifecycleFacts;
   /** The systemd directives that `service { hardening = true }` sets. mesosc adds `ReadWritePaths`. */
   readonly hardening?: Readonly<Record<string, string>>;
@@ -355,7 +357,14 @@ export interface DaemonManifest {
 
 /** The manifest keys that are always present after defaults are applied. */
 type Defaulted = Required<Omit<DaemonManifest, Optional | "variables" | "numbers">>;
-type Optional = "assumedRelease" | "common" | "environmentPrefix" | "propertyPrefix" | "lifecycle" | "hardening";
+type Optional =
+  | "assumedRelease"
+  | "testedReleases"
+  | "common"
+  | "environmentPrefix"
+  | "propertyPrefix"
+  | "lifecycle"
+  | "hardening";
 
 /** A daemon that runs on nodes, such as Marathon. */
 export interface DaemonTarget extends Defaulted, Pick<DaemonManifest, Optional> {

@@ -8,7 +8,7 @@
 import { listOf } from "../../catalog/condition.ts";
 import { advise, assignment, clusterOwner, either, removal, type Advice } from "../../diagnostics/advice.ts";
 import { formatList } from "../../diagnostics/wording.ts";
-import { settingOf, type Cluster, type Member, type Setting } from "../../model/cluster.ts";
+import { type Cluster, type Member, type Setting } from "../../model/cluster.ts";
 import { wordsOf } from "../../model/member-settings.ts";
 import { isIneffective, isSatisfied, isSetIn, relationsOf } from "../../model/option-relations.ts";
 import { nodeNames, daemonTitle } from "../../model/role-title.ts";
@@ -21,6 +21,7 @@ import { wordOf } from "../../model/option-values.ts";
 import { keyInSource, settingSpan, spanKey, wordSpan } from "../../model/spans.ts";
 import { suggestSystem, suggestVersion } from "../member-advice.ts";
 import { existingFilesAt, spell } from "../../diagnostics/spell.ts";
+import { isLimited, settingFor } from "../../model/cgroups-limits.ts";
 
 export default declareRoleCheck({
   code: "cgroups-unsupported",
@@ -120,11 +121,6 @@ export function cgroupsAdvice(cluster: Cluster, member: Member): Advice | undefi
   return limit && remedies(cluster, limit, [member], undefined);
 }
 
-/** Whether the daemon supports the cgroups of its host, with the member's options. */
-export function supportsCgroups(member: Member): boolean {
-  return !member.role.target.cgroups.some((limit) => isLimited(limit, member));
-}
-
 /** The possible fixes, most common first. */
 function remedies(
   cluster: Cluster,
@@ -146,17 +142,6 @@ function remedies(
     boot && advise`boot with the kernel options \`${boot.kernelOptions}\`${declare}`,
     remove,
   ]);
-}
-
-function settingFor({ when }: CgroupsLimit, member: Member): Setting | undefined {
-  return when?.option === undefined ? undefined : settingOf(member, when.option);
-}
-
-function isLimited(limit: CgroupsLimit, member: Member): boolean {
-  const { cgroups } = member.node;
-  if (cgroups === undefined || !limit.on.includes(cgroups)) return false;
-  // An option only counts if the member has a setting for it, because the daemon's own default adapts to the host.
-  return (limit.when === undefined || settingFor(limit, member) !== undefined) && applies(limit, member);
 }
 
 /** Whether the daemon starts and supports the option that the limit refers to. */

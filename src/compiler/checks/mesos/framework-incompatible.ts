@@ -4,7 +4,7 @@ import { advise, assignment, either } from "../../diagnostics/advice.ts";
 import { formatList } from "../../diagnostics/wording.ts";
 import type { Cluster, Framework, Member } from "../../model/cluster.ts";
 import { libraryOf } from "../../model/libraries.ts";
-import { suggestVersion, versionAdvice } from "../member-advice.ts";
+import { suggestVersion, requiredMesosAdvice } from "../member-advice.ts";
 import { roleTitle } from "../../model/role-title.ts";
 import { libraryConflict, versionConflicts, type VersionConflict } from "./version-conflicts.ts";
 import { declareCheck, mergeNodes, type Finding } from "../check.ts";
@@ -61,7 +61,7 @@ function describeConflict(cluster: Cluster, conflict: VersionConflict, found: st
   const { member, other, accepts, needs, otherwise, severity } = conflict;
   const than = accepts.since === undefined ? "older" : "newer";
   const own = suggestVersion(cluster, member, (each) => fitsMesos(cluster, each));
-  const mesos = versionAdvice(cluster, [other], needs.version);
+  const mesos = requiredMesosAdvice(cluster, conflict);
   const versions = either([advise`Mesos ${mesos}`, own && advise`${member.role.target.title} ${own}`]);
   return {
     span: member.role.span,

@@ -7,6 +7,7 @@ import type { ExistingFiles } from "../../text/existing-files.ts";
 import type { Span } from "../../text/source.ts";
 import { groupBy } from "../../../support/group-by.ts";
 import { withVersion } from "../../model/role-title.ts";
+import { preferTested } from "../../model/recommended-version.ts";
 
 /** A version of a program, such as ZooKeeper 3.8.0, and the first member that runs it. */
 export interface VersionInUse {
@@ -81,10 +82,13 @@ export function advisoriesOf({ lifecycle }: DaemonTarget, release: Version): rea
     .map(([id]) => id);
 }
 
-/** The newest supported version without critical advisories. Prefers the series of `version`, then the recommended one. */
+/** The newest supported version without critical advisories. Prefers a tested one, then the series of `version`, then the recommended series. */
 export function currentVersion(target: DaemonTarget, version = ""): Version | undefined {
-  const current = target.releases.filter(
-    (each) => endOfLifeOf(target, each) === undefined && advisoriesOf(target, each).length === 0,
+  const current = preferTested(
+    target,
+    target.releases.filter(
+      (each) => endOfLifeOf(target, each) === undefined && advisoriesOf(target, each).length === 0,
+    ),
   );
   const newestOf = (series: string | undefined): Version | undefined =>
     current.findLast((each) => seriesOf(each) === series);

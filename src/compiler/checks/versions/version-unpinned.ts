@@ -6,12 +6,12 @@ import type { Fix } from "../../diagnostics/code.ts";
 import { joinNames } from "../../link/names/collapse-ranges.ts";
 import { membersOf, type Cluster, type Member } from "../../model/cluster.ts";
 import { withRelease } from "../../model/member-settings.ts";
-import { recommendedVersion } from "../../model/recommended-version.ts";
+import { hasPackage, preferTested } from "../../model/recommended-version.ts";
 import { appendItems } from "../../syntax/edits.ts";
 import { productVersions } from "../../targets/facts/product-versions.ts";
 import { declareCheck } from "../check.ts";
 import { addClusterSetting } from "../fixes.ts";
-import { supportsCgroups } from "../hosts/cgroups-unsupported.ts";
+import { supportsCgroups } from "../../model/cgroups-limits.ts";
 import { versionAdvice } from "../member-advice.ts";
 import { currentVersion, mustBeNamed, versionsInUse, type VersionInUse } from "./lifecycle.ts";
 
@@ -61,7 +61,8 @@ ensemble main on z[1..3]
           span,
           message: `the version of ${name} isn't set`,
           label: "no `version`",
-          help: either(
+          help: advise`use ${current}`,
+          helpIfDeployed: either(
             [
               advise`set the version that the hosts run`,
               advise`for a new cluster, use ${current}`,
@@ -88,7 +89,7 @@ function isDeterminedByPackage({ member: { node, role }, layout }: VersionInUse)
   return layout.ofPlatform === true && node.platform.packages?.[role.target.program] !== undefined;
 }
 
-/** The version for a new cluster: the newest that the hosts can run. For a framework, the newest that is packaged for them. */
+/** The version for a new cluster: the newest tested one that the hosts can run. For a framework, a package for them matters more. */
 function adviseCurrent(
   cluster: Cluster,
   { member, members, layout }: VersionInUse,
@@ -106,7 +107,8 @@ function adviseCurrent(
     ([first]) => first,
   );
   const running = candidates.filter((version) => hosts.every((each) => supportsCgroups(withRelease(each, version))));
-  const best = member.role.kind === "framework" ? recommendedVersion(members, running)?.version : running[0];
+  const packaged = running.filter((version) => members.every((each) => hasPackage(each, version)));
+  const [best] = preferTested(target, member.role.kind === "framework" && packaged.length > 0 ? packaged : running);
   return versionAdvice(cluster, members, best ?? member.release);
 }
 

@@ -37,6 +37,10 @@ function* versionErrors(json: ParsedJson<DaemonManifest>): Generator<Diagnostic>
     if (version !== undefined && !releases.includes(version))
       yield targetError(json, [key], { problem: `${key} ${version} is not in releases` });
   }
+  for (const [index, version] of json.value.testedReleases?.entries() ?? []) {
+    if (!releases.includes(version))
+      yield targetError(json, ["testedReleases", index], { problem: `${version} is not in releases` });
+  }
 }
 
 function* defaultPackagingErrors(json: ParsedJson<DaemonManifest>): Generator<Diagnostic> {

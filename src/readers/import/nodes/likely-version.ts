@@ -26,7 +26,7 @@ export function likelyVersion(daemons: readonly ImportedDaemon[], mastersVersion
     const supported = supportedJava(target, version);
     return javas.filter((java) => supported !== undefined && !isInJavaRange(supported, java)).length;
   });
-  return currentVersion({ ...target, releases }) ?? releases.at(-1) ?? target.defaultRelease;
+  return currentVersion({ ...target, releases, testedReleases: [] }) ?? releases.at(-1) ?? target.defaultRelease;
 }
 
 /** Undefined if the files don't show it. A container doesn't use the host's Java. */

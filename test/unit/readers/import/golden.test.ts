@@ -51,7 +51,7 @@ function releaseFor(text: string): string {
   const target = [...linkedBuiltinTargets().daemons.values()].find((each) => each.program === program);
   const layouts = target?.packagings[packaging] ?? [];
   const releases = target?.releases.filter((release) => layouts.some((each) => inVersionRange(each, release))) ?? [];
-  return (target && currentVersion({ ...target, releases })) ?? releases.at(-1) ?? text;
+  return (target && currentVersion({ ...target, releases, testedReleases: [] })) ?? releases.at(-1) ?? text;
 }
 
 /** Preserves a fixture's placeholders when it is rewritten. */

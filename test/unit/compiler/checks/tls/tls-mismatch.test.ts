@@ -79,6 +79,6 @@ masters on m* { tls = true }
 framework marathon on m1 { ${settings} }`;
   const mismatch = diagnosticsOf({ "cluster.mesos": text }).find(({ code }) => code.code === "tls-mismatch");
   expect(mismatch && describe(mismatch).help).toContain(
-    `upgrade framework marathon to 0.9.0 or newer (set \`versions { marathon = 0.9.0 }\` in the cluster block)${rest}`,
+    `upgrade framework marathon to 1.9.109 or newer (set \`versions { marathon = 1.9.109 }\` in the cluster block) with Mesos 1.11.0 (set \`versions { mesos = 1.11.0 }\` in the cluster block)${rest}`,
   );
 });

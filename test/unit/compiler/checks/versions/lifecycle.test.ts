@@ -1,14 +1,10 @@
 // End of life and critical advisories, also of versions that are only assumed.
 import { expect, test } from "vitest";
 import { describe } from "../../../../../src/compiler/diagnostics/describe.ts";
-import { linkedBuiltinTargets } from "../../../../../src/compiler/workspace/workspace.ts";
 import { diagnosticsOf } from "../../../../helpers/analyze.ts";
 import { mesosc } from "../../../../helpers/cli.ts";
 import { temporaryFolder } from "../../../../helpers/folder.ts";
 import { noSettings, type Settings } from "../../../../../src/compiler/settings/settings.ts";
-
-const releases = linkedBuiltinTargets().daemons.get("zookeeper")?.releases ?? [];
-const newest38 = releases.findLast((version) => version.startsWith("3.8.")) ?? "";
 
 function ensemble(settings: string, os = "debian12"): string {
   return `cluster c { os = ${os} }\nnode z[1..3] at 10.0.0.[1..3]\nensemble main on z* { user = zk  ${settings} }\n`;
@@ -50,7 +46,7 @@ test.each([
     [/^ZooKeeper 3.4.13 reached its end of life in 2020-06 \| move to Ubuntu 26.04 \(set `os = ubuntu26.04`/],
   ],
   ["packaging = bigtop", "rhel9", []],
-  ["packaging = kafka  version = 3.8.4", "rhel9", [new RegExp(`advisories: .* upgrade to ${newest38} `)]],
+  ["packaging = kafka  version = 3.8.4", "rhel9", [/advisories: .* upgrade to 3.9.7 /]],
   ["", "rhel9", [/^ZooKeeper 3.8.0 has critical/]],
   ['prefix = "/opt/zk"', "rhel9", []],
   ["packaging = container", "debian12", [/^ZooKeeper 3.8.0 has critical/]],
@@ -69,13 +65,13 @@ test("check and compile report an outdated version, and fail only if the project
   const files = { "c.mesos": ensemble("packaging = tarball  version = 3.9.3") };
   const strict = { ...files, "mesosc.json": '{ "severities": { "version-vulnerable": "error" } }' };
   for (const [contents, severity, code] of [
-    [files, "information", 0],
+    [files, "notice", 0],
     [strict, "error", 1],
   ] as const) {
     const folder = temporaryFolder(contents);
     for (const command of ["check --strict c.mesos", "compile c.mesos -o out"]) {
       const { exitCode, results, messages } = await mesosc(command.split(" "), { folder });
-      const isFolded = severity === "information" && command.startsWith("compile");
+      const isFolded = severity === "notice" && command.startsWith("compile");
       expect(results + messages).toContain(
         isFolded ? "3.9.3 (critical security advisories)" : `${severity}[version-vulnerable]`,
       );

@@ -52,9 +52,9 @@ testMessages(
 );
 
 test.each([
-  [servers("{ os = rhel9 }"), /for a new cluster, use 3\.9\.\d+ /],
+  [servers("{ os = rhel9 }"), /^use 3\.9\.\d+ /],
   [servers("{ os = debian11 }"), /^use 3\.9\.\d+ .* with `packaging = tarball  user = zookeeper`/],
-  [mesos("{ os = debian12 }"), /for a new cluster, use 1\.11\.0-0\.\d+\.\d+ /],
+  [mesos("{ os = debian12 }"), /^use 1\.11\.0-0\.\d+\.\d+ /],
 ])("the help names a current version: %s", (source, expected) => {
   expect(diagnosticsOf(source, strict).map((each) => describe(each).help)).toEqual([expect.stringMatching(expected)]);
 });
