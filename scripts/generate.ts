@@ -183,13 +183,13 @@ const outputs = {
 
 /** The JSON Schemas of the files under targets/, with their types and titles. */
 const targetFiles = {
-  program: ["DaemonManifest", "A program such as Marathon (target.json)"],
+  program: ["DaemonManifest", "A daemon such as Marathon (target.json)"],
   init: ["InitManifest", "An init system such as systemd (target.json)"],
-  options: ["OptionsFile", "Options of a program (options/*.json)"],
-  messages: ["MessagesFile", "Error messages of a program (messages.json)"],
+  options: ["OptionsFile", "Options of a daemon (options/*.json)"],
+  messages: ["MessagesFile", "Error messages of a daemon (messages.json)"],
   shapes: ["ShapesFile", "Structure of JSON options (shapes/*.json)"],
   platform: ["Platform", "An operating system such as Debian 12 (platforms/*.json)"],
-  client: ["ClientFacts", "A program that uses ZooKeeper, such as Kafka (clients/*.json)"],
+  client: ["ClientFacts", "An application that uses ZooKeeper, such as Kafka (clients/*.json)"],
 } as const;
 
 const schemas = schemasIn(["src/compiler/targets/target-files.ts", ...Object.values(outputs).map(([, file]) => file)]);

@@ -2933,20 +2933,20 @@ messages:
 
   - text: "error while loading shared libraries: …: cannot open shared object file"
     cause: >-
-      a library that the program needs isn't installed, often because the package was built for a different version of
+      a library that the daemon needs isn't installed, often because the package was built for a different version of
       the operating system
     help: >-
-      List the missing libraries with `ldd PROGRAM`, and install their packages. For a library outside the standard
+      List the missing libraries with `ldd EXECUTABLE`, and install their packages. For a library outside the standard
       directories, run `ldconfig`, or set `LD_LIBRARY_PATH` in `environment`
 
   - text: Failed at step EXEC spawning …
-    cause: systemd can't run the service's program, because it or its interpreter is missing or isn't executable
-    help: Install the program that the line names. `mesosc preflight` lists everything that the host lacks
+    cause: systemd can't run the service's command, because it or its interpreter is missing or isn't executable
+    help: Install the executable that the line names. `mesosc preflight` lists everything that the host lacks
 
   - text: Main process exited, code=exited, status=203/EXEC
-    cause: systemd can't run the service's program, such as `java`, because it is missing or isn't executable
+    cause: systemd can't run the service's command, such as `java`, because it is missing or isn't executable
     help: >-
-      Install the program in `ExecStart` of `systemctl cat SERVICE`. `mesosc preflight` lists everything that the host
+      Install the executable in `ExecStart` of `systemctl cat SERVICE`. `mesosc preflight` lists everything that the host
       lacks
 
   - text: "Failed to determine user credentials: …"

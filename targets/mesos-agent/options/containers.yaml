@@ -249,7 +249,7 @@ options:
     valueSummaries:
       docker: Runs containers through the Docker daemon
       mesos: Runs containers with the isolators in `isolation`, without a Docker daemon
-      external: Delegates containers to the program in `containerizer_path`
+      external: Delegates containers to the executable in `containerizer_path`
     unique: true
     since: 0.20.0
     default:
@@ -647,7 +647,7 @@ options:
       gpu/nvidia: Gives each container access to only the Nvidia GPUs that are allocated to it
       linux/capabilities: Controls the Linux capabilities of a container's processes
       linux/devices: Makes the devices in `allowed_devices` visible in containers
-      linux/nnp: Sets `no_new_privs`, so that setuid programs can't raise a container's privileges
+      linux/nnp: Sets `no_new_privs`, so that setuid executables can't raise a container's privileges
       linux/seccomp: Filters a container's system calls with a Seccomp profile
       namespaces/ipc: Isolates the shared memory, semaphores and message queues of containers
       namespaces/pid: Gives each container its own PID namespace, which hides other processes
@@ -663,7 +663,7 @@ options:
       volume/image: Mounts container images as volumes
       volume/sandbox_path: Makes a directory in a container's sandbox, or in its parent's, available as a volume
       volume/secret: Mounts secrets into containers as files
-      external: Deprecated way to select the external containerizer
+      external: Selects the external containerizer (deprecated)
     modules: true
     unique: true
     default:

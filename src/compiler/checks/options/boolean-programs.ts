@@ -34,12 +34,12 @@ export function* booleanPrograms(role: Role, cluster: Cluster, kind: "run" | "ne
       const remove = removal(role, writtenKey(setting), "it");
       const help =
         condition === undefined
-          ? advise`${remove}, or write the path of the program`
+          ? advise`${remove}, or write the path of the executable`
           : advise`${remove}, and ${enableAdvice(cluster, member, setting, condition)}`;
       yield {
         span,
-        message: `${spell(role, writtenKey(setting))} names a program to run, but \`${setting.text}\` looks like a boolean`,
-        label: "read as the name of a program",
+        message: `${spell(role, writtenKey(setting))} names an executable to run, but \`${setting.text}\` looks like a boolean`,
+        label: "read as the name of an executable",
         help: isRemovable ? help : helpText(help),
       };
     }

@@ -87,7 +87,7 @@ function* unitSecrets(member: Member): Generator<Finding> {
       message:
         "a command of the unit gets a secret as an argument, which every user on the node can read while it runs",
       label: "visible in the process list",
-      help: "put the secret in `environment`, and have the program read that variable",
+      help: "put the secret in `environment`, and have the command read that variable",
     };
   }
 }

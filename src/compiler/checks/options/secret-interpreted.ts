@@ -18,7 +18,7 @@ export default declareRoleCheck({
   // The problem is in how mesosc installs the daemon or writes its files.
   existingFiles: false,
   title: "secret parsed as code",
-  why: `A command can pass a secret to a program that parses it again. mesosc quotes the secret if that program is a shell, as in \`sh -c\`, \`su -c\` and \`ssh\`. It can't quote for other languages, such as Python, SQL or sed. There, a quotation mark in a password ends its string, the rest runs as code, and the error message can disclose it. Pass the secret in an environment variable instead. A separate argument works too, but every user of the host can see it.
+  why: `A command can pass a secret to an interpreter that parses it again. mesosc quotes the secret if that interpreter is a shell, as in \`sh -c\`, \`su -c\` and \`ssh\`. It can't quote for other languages, such as Python, SQL or sed. There, a quotation mark in a password ends its string, the rest runs as code, and the error message can disclose it. Pass the secret in an environment variable instead. A separate argument works too, but every user of the host can see it.
 
 Similarly, Java and its start scripts split JVM options at whitespace, so the rest of a password becomes another option.
 

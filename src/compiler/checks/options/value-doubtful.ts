@@ -15,7 +15,7 @@ export default declareCheck({
 
 A path can contain spaces, but one next to a slash is usually a typo, or separates two paths in a setting that takes one. In a list of paths such as \`ReadWritePaths\`, systemd splits at every space that isn't in quotes of its own. It ignores the part that isn't absolute, and fails to start the service if the other part doesn't exist.
 
-An option that names a program isn't a switch. With \`docker = true\`, the agent runs a program called \`true\` instead of Docker.`,
+An option that names an executable isn't a switch. With \`docker = true\`, the agent runs a command called \`true\` instead of Docker.`,
   bad: `
 cluster c { os = debian12 }
 node z[1..3] at 10.0.0.1, 10.0.0.l2, 10.0.0.3

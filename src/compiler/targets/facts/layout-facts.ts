@@ -219,7 +219,7 @@ export interface ScriptJvmOptions extends Conditional {
   readonly last?: true;
 }
 
-/** A setting of the `service` section that doesn't reach the daemon, because of the program that starts it. */
+/** A setting of the `service` section that doesn't reach the daemon, because of the launcher that starts it. */
 export interface ServiceCaveat {
   readonly setting: "open_files" | "user";
   /** Applies only to smaller numbers. */

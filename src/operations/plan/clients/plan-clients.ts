@@ -225,7 +225,7 @@ function blockedSourceActions(
   const restricted = changes.filter(({ node, differences }) => names.has(node) && differences.some(addsDynamicRule));
   if (restricted.length > 0) {
     const nodes = nameNodes(restricted.map(({ node }) => node));
-    texts.push(`first check that no other program on ${nodes} needs a port in net.ipv4.ip_local_port_range`);
+    texts.push(`first check that no other process on ${nodes} needs a port in net.ipv4.ip_local_port_range`);
   }
   return texts.map((text) => ({ service, text }));
 }

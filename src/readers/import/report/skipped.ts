@@ -28,7 +28,7 @@ function* replacedServices(comparison: readonly ServiceComparison[]): Iterable<S
     const definition = kind === "service" ? `service ${name ?? ""}` : (bootFiles[0] ?? "");
     const replacement = `replaced by the generated service ${newService}`;
     // Other programs in the same file keep running.
-    const subject = kind === "supervisor" ? `the program ${name ?? ""}` : "it";
+    const subject = kind === "supervisor" ? `the supervised program ${name ?? ""}` : "it";
     if (name !== undefined)
       yield { node, path: definition, reason: `${replacement}; the first rollout stops and disables ${subject}` };
     // A container is already listed.

@@ -79,7 +79,7 @@ retire_agent() {
 reboot_host() {
   local service problem
   open_under_lock
-  problem=$(shutdown_inhibitors) && { explain "The host was not rebooted, because these programs inhibit a shutdown:" "$problem"; exit 2; }
+  problem=$(shutdown_inhibitors) && { explain "The host was not rebooted, because these processes inhibit a shutdown:" "$problem"; exit 2; }
   record_progress rebooting
   for service; do stop_and_wait; done
   problem=$(if has_systemd; then systemctl --no-block reboot; else shutdown -r now; fi 2>&1 9>&- </dev/null) && return

@@ -48,11 +48,11 @@ test("an override that fits several roles has no fix", () => {
 
 test.each([
   ["docker = true", "setting-ineffective", "remove it, and set `containerizers = [mesos, docker]`"],
-  ["docker = false", "setting-ineffective", "remove it, or write the path of the program"],
+  ["docker = false", "setting-ineffective", "remove it, or write the path of the executable"],
   [
     "docker = yes  containerizers = [docker]  executor_registration_timeout = 5min",
     "value-doubtful",
-    "remove it, or write the path of the program",
+    "remove it, or write the path of the executable",
   ],
 ])("a boolean isn't a program: %s", (settings, code, help) => {
   expect(problemIn(`agents on a* { ${settings} }`)).toMatchObject({

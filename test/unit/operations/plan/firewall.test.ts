@@ -48,7 +48,7 @@ test.each([
   [{ client: "10.9.0.1, 10.9.0.9, 2001:db8::/64" }, {}, ["left at 2001:db8::/64: "]],
   [{}, { client: "10.9.0.0/16", nodes: "124", settings: ids124 }, []],
   [{ firewall: "none" }, {}, ["`mesosc ports` lists every client"]],
-  [{}, { settings: "environment { JMXPORT = 9010 }" }, ["no other program on z[1..3] needs a port"]],
+  [{}, { settings: "environment { JMXPORT = 9010 }" }, ["no other process on z[1..3] needs a port"]],
   [{}, { firewall: "none" }, ["opens the ports to all addresses"]],
 ])("the effect on clients from %j to %j", async (before, after, expected) => {
   const folder = await compiled(cluster(before));

@@ -69,8 +69,8 @@ def _findings(cluster: Cluster, host: FirewallHost, bundle: str, ignored: Contai
         problem = f"the firewall would cut off {source}, which is connected to port {listed(ports)}"
         if is_dynamic:
             remedy = (
-                "if another program listens there, add the port to the sysctl net.ipv4.ip_local_reserved_ports, "
-                "or move the program out of net.ipv4.ip_local_port_range"
+                "if another process listens there, add the port to the sysctl net.ipv4.ip_local_reserved_ports, "
+                "or move its port out of net.ipv4.ip_local_port_range"
             )
             yield _finding(source, f"{problem} among the host's dynamic ports", remedy)
         else:
