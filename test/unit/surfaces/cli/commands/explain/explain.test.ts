@@ -47,7 +47,7 @@ test("paragraphs are wrapped at 80 columns", async () => {
 
 test("without an argument, every code is listed with its severity", async () => {
   const { results } = await mesosc(["explain"]);
-  for (const code of codes.keys()) expect(results).toMatch(new RegExp(`^  [EWI] ${code} +\\S`, "m"));
+  for (const code of codes.keys()) expect(results).toMatch(new RegExp(`^  [EWN] ${code} +\\S`, "m"));
 });
 
 test("a code can be pasted as `check` prints it", async () => {
