@@ -9,10 +9,7 @@ export function withApplicableHelp(diagnostic: Diagnostic, mayBeDeployed: boolea
   return mayBeDeployed ? reword(diagnostic, { help }, diagnostic.fix) : { ...diagnostic, omitsAdvice: true };
 }
 
-/** For every help that proposes server IDs. */
-export function adviseOnIds(help: Help | undefined, separator = "; "): Pick<Words, "help" | "helpIfDeployed"> {
-  return {
-    help,
-    helpIfDeployed: advise`if the servers are running, use the IDs in their myid files${separator}${help}`,
-  };
+/** For every help that proposes server IDs. Servers often run before mesosc has any state of them, so this advice always shows. */
+export function adviseOnIds(help: Help | undefined, separator = "; "): Help {
+  return advise`if the servers are running, use the IDs in their myid files${separator}${help}`;
 }

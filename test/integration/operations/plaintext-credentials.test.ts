@@ -74,7 +74,7 @@ node n at ${address}\nensemble main { servers = ["${address}:2181"] }\n${roles}`
   }
 
   async function scriptOf(service: string, roles: string): Promise<string> {
-    await run(roles, "compile", "-o", "out", "--format", "ansible", "--force");
+    await run(roles, "compile", "-o", "out", "--format", "ansible", "--force", "--undeployed");
     return read(`out/n/.services/${service}.sh`);
   }
 

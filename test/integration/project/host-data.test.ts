@@ -57,8 +57,8 @@ empty
     const { shell, read } = project(roles, files);
     await follow("docs/addresses.md#ansible", shell, { values: { "hosts.ini": "inventory/" } });
     const [unset, small] = [
-      { rack: null, cpus: null },
-      { rack: null, cpus: 16, groups: ["all", "small", "workers"] },
+      { rack: null, cpus: null, zoo_id: null },
+      { rack: null, zoo_id: null, cpus: 16, groups: ["all", "small", "workers"] },
     ];
     expect(JSON.parse(read("hosts.json"))).toEqual({
       zk1: { ...unset, address: "10.0.0.11", rack: "a", groups: ["all", "rack_a", "zookeeper"] },

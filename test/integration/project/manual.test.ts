@@ -114,16 +114,19 @@ sed -i '${edit}' cluster.mesos; mesosc fmt; mesosc compile . --format snapshot |
     expect(await shell(script)).toMatchObject({ exit: 0 });
   }
   const runJob = () => runPullRequestJob(folder, { clusterFiles: ["cluster.mesos"] });
-  const notice = /^::notice .*state-moved.*compared with the deployed state \(out\.deployed\).*mesosc apply/m;
+  const warning = /^::warning .*state-moved.*compared with the deployed state \(out\.deployed\).*mesosc apply/m;
 
   await propose('s|^ensemble .*{$|&\\n  dataDir = "/data/zookeeper"|');
+  expect(await runJob()).toMatchObject({ passed: false, log: expect.stringMatching(warning) });
+  const allow = "sed -i '/dataDir/s/$/  # mesosc: allow state-moved a larger disk/' cluster.mesos";
+  await shell(`${allow}; mesosc fmt; mesosc compile . --format snapshot; ${commit}`);
   const first = await runJob();
-  expect(first).toMatchObject({ passed: true, log: expect.stringMatching(notice) });
+  expect(first).toMatchObject({ passed: true });
   expect(first.comments[0]).toContain("dataDir");
 
   await propose("s|^ensemble .*{$|&\\n  maxClientCnxns = 100|");
   const second = await runJob();
-  expect(second).toMatchObject({ passed: true, log: expect.stringMatching(notice) });
+  expect(second).toMatchObject({ passed: true });
   expect(second.comments[0]).toContain("maxClientCnxns");
   expect(second.comments[0]).not.toContain("dataDir");
 

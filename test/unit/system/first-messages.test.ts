@@ -19,12 +19,14 @@ const withOs = `cluster c { os = debian12  firewall = none }\n${nodes}`;
 describe("advice for deployed clusters", () => {
   const aboutDeployed =
     /\b(?:deployed|already runs?|ha(?:s|ve) already run|(?:is|are) running|a running|a new cluster|is new|keeps its files|changes no file)\b/;
+  // Hosts of an inventory often run servers already, and other IDs would lose their data.
+  const aboutIds = "if the servers are running, use the IDs in their myid files";
 
   test("no example without an earlier state gets any", () => {
     const found = badExamples
       .filter(({ given }) => given.previous === undefined)
       .flatMap(({ texts, given }) => diagnosticsOf(texts, given).map(describeDiagnostic))
-      .filter(({ help = "" }) => aboutDeployed.test(help));
+      .filter(({ help = "" }) => aboutDeployed.test(help.replace(aboutIds, "")));
     expect(found.map(({ code, help }) => `${code}: ${help}`)).toEqual([]);
   });
 

@@ -45,7 +45,7 @@ ensemble main on m[1..3] { ids = { m3: 2 } }
               ? `${both} have the same ZooKeeper server ID, ${id}, so only one of them can join the ensemble`
               : `${both} can issue the same session IDs, because their server IDs, ${first.id} and ${id}, have the same low byte`,
           label: `${first.id === id ? "already used by" : "same low byte as"} ${nameOf(first)}`,
-          ...adviseOnIds(
+          help: adviseOnIds(
             `give one of them an unused ID${second.idKey === "label" ? "" : " in `ids`"}, such as ${free}`,
             "; otherwise, ",
           ),

@@ -49,8 +49,7 @@ masters on m*`,
         span: selectorSpan(ensemble),
         message: `${found.name} would get server ID ${found.id} from its position, but its name suggests that ${found.missing} was removed`,
         label: "IDs follow the order of the selector",
-        ...adviseOnIds(choices, "\n"),
-        help: advise`state the IDs in the block of the ensemble\n${choices}`,
+        help: adviseOnIds(choices, "\n"),
         fix: written === undefined ? addSetting(ensemble, `ids = ${positions}`) : replaceText(written, positions),
       };
     }

@@ -41,7 +41,7 @@ ensemble main on m[1..3]
         ? `the server ${subject} of ${names} would move to a different host if the list of addresses is reordered`
         : `the server ${subject} of ${names} ${verb} on which other hosts exist`,
       label: isList ? "IDs follow the order of the list" : "IDs differ from the numbers in the names",
-      ...adviseOnIds(advise`${isList ? "use a map from node names to addresses, or " : ""}${advice}`),
+      help: adviseOnIds(advise`${isList ? "use a map from node names to addresses, or " : ""}${advice}`),
       fix: written === undefined ? addSetting(ensemble, `ids = ${map}`) : replaceText(written, map),
     };
   },

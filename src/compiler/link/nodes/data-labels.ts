@@ -128,13 +128,13 @@ function findServerId(key: string, owners: readonly NodeDraft[], { roles }: Decl
       ({ node }) => servers.has(node) && contradictsId(key, { nodes: new Set([node.name]) }, role),
     );
     if (draft === undefined) continue;
-    const advice = adviseOnIdLabel(key, role);
+    const help = adviseOnIdLabel(key, role);
     return {
       draft,
       words: {
         message: `\`${key}\` doesn't set the server ID of ${draft.node.name}`,
         label: "only a label",
-        ...advice,
+        help,
       },
     };
   }

@@ -1,5 +1,6 @@
 // Reports node labels that were meant to have an effect, but have none. Other labels are documentation.
 import { isIPv4, isIPv6 } from "../../catalog/ip-address.ts";
+import type { Help } from "../../diagnostics/advice.ts";
 import { diagnose, type Fix, type Words } from "../../diagnostics/code.ts";
 import { mistyped, nearest } from "../../diagnostics/nearest.ts";
 import { didYouMean } from "../../diagnostics/wording.ts";
@@ -268,11 +269,11 @@ function describeServerId(key: string, owner: Owner, { roles }: Declared): (Word
       each.kind === "ensemble" && (isCertain ? nodesIn(each, owner).length > 0 : contradictsId(key, owner, each)),
   );
   if (role === undefined) return undefined;
-  const advice = adviseOnIdLabel(key, role);
-  return { message: `\`${key}\` has no effect in a node block`, label: "not the server's ID", ...advice, isCertain };
+  const help = adviseOnIdLabel(key, role);
+  return { message: `\`${key}\` has no effect in a node block`, label: "not the server's ID", help, isCertain };
 }
 
-export function adviseOnIdLabel(key: string, role: Role): Pick<Words, "help" | "helpIfDeployed"> {
+export function adviseOnIdLabel(key: string, role: Role): Help {
   return adviseOnIds(
     `to take the IDs from this label, write \`ids = "\${node.${key}}"\` in the block of ${roleTitle(role)}`,
   );

@@ -146,7 +146,7 @@ function diagnoseUnnumbered(
     label: names.some(isAddressName)
       ? "an address doesn't give an ID"
       : `no number from 1 to ${highestId} at the end of the name`,
-    ...adviseOnIds(`${remedy}${orLabel}`),
+    help: adviseOnIds(`${remedy}${orLabel}`),
   };
   const fix = written === undefined ? { title: `Add \`${setting}\``, edits: [addItem(syntax, setting)] } : undefined;
   return diagnose(myidMissing, selector, words, { fix });
