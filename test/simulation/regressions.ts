@@ -58,6 +58,12 @@ export const regressions: readonly Regression[] = [
       "agents: 2 are replaced / plan / leader 0 / a1 crashes after the drain on m1 in the replace of mesos-slave on a1 / repeat",
     ],
   },
+  // A rollout that had skipped a host used up the `allow` comment that this host still needed.
+  {
+    scenarios: [
+      "agents: 2 are replaced / resync with apply / leader 6 / an-agent-dies before the roster on m1 in the review / repeat",
+    ],
+  },
   // Masters that refuse all agents passed the health check.
   {
     fix: "returning_agents",

@@ -25,7 +25,7 @@ from ..base.options import Options
 from ..base.wording import by_key
 from ..cluster.cluster import Cluster
 from ..inputs.plan import Plan
-from ..inputs.records import Record
+from ..inputs.records import Record, differences
 from ..inputs.state_file import State
 from ..inputs.types_generated import PlannedClientChange
 from .progress import Progress
@@ -236,6 +236,7 @@ def mark_updated(state: State, cluster: Cluster) -> None:
             continue
         # An unreachable host may still have other passwords and certificates.
         source = planned if hosts[record.address] in cluster.reached else record
-        declared = {name: planned.service.get(name) for name in ("clients", "consents")}
+        # If it has missed a change, the comments must still accept that once the host is back.
+        consents = (source if differences(record, planned) else planned).service.get("consents")
         deployed = {name: source.service.get(name) for name in ("access", "references")}
-        state.put(record.with_service(**declared, **deployed))
+        state.put(record.with_service(clients=planned.service.get("clients"), consents=consents, **deployed))
