@@ -16,6 +16,9 @@ export interface Outcome {
   readonly faults: readonly string[];
 }
 
+/** The settings in the steps of a rollout are those of the hosts, and not of the cluster file. */
+const plannedSteps = /or in this order:.*/s;
+
 /** A setting with its value, a setting to remove, or a version. `…` is a value that only the user has. */
 const namesChange =
   /`(?:[\w-]+ \{ )?[\w.-]+ = [^`…]+`|\b(?:remove|set|add) `[\w.-]+`|\b(?:use|upgrade to) (?:\w+ ){0,2}\d+\.\d+/g;
@@ -71,7 +74,7 @@ function followWith(
     const { code, help } = describe(diagnostic);
     if (help === undefined || !isWanted(code, help)) return [];
     const remedies = remediesOf(helpOf(diagnostic));
-    const unexplained = [...help.matchAll(namesChange)].filter(
+    const unexplained = [...help.replace(plannedSteps, "").matchAll(namesChange)].filter(
       ([phrase]) => !placeholder.test(phrase) && !isBackedBy(phrase, remedies),
     );
     const results = remedies.map((remedy) => applyRemedy(files, withOwnCredentials(remedy, files)));

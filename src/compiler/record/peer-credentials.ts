@@ -51,6 +51,9 @@ function credentialsOf(learner: readonly string[], server: readonly string[]): P
   const own = new Map(assignmentsIn(learner));
   const [username, password] = [own.get("username"), own.get("password")];
   if (username === undefined || password === undefined) {
+    // A snapshot masks each section as a whole.
+    if (!isKnown(learner[0] ?? ""))
+      return { presents: new Secret(learner.join(" ")), accepts: [new Secret(server.join(" "))] };
     // With Kerberos, the file doesn't show which principals are accepted. Only unchanged sections are known to work together.
     const whole = new Secret([...learner, ...server].join(" "));
     return { presents: whole, accepts: [whole] };

@@ -25,7 +25,7 @@ export interface ExistingFiles {
   readonly image: Image | undefined;
   shows(fact: Fact): boolean;
   /** Whether the container engine manages the directory, so that the host doesn't clean it. */
-  isInVolume(path: string): boolean;
+  isInVolume?(path: string): boolean;
   /** Whether a line of the files has the setting. */
   sets(key: Key): boolean;
   /** Whether every daemon gets the option, from any source. */

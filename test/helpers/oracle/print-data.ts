@@ -124,7 +124,7 @@ function printChanges(cluster: Cluster, data: DataForm, host: Host): readonly No
   const twin = twinName(cluster, host);
   const selectors = [twin, `twin = ${twin}`, `gone9, ${twin}`, `twin = ${twin} except gone9`];
   if (includesHost(data.droppedTwins, host))
-    lines.push({ head: `drop node ${selectors[data.keyOrder % selectors.length]}` });
+    lines.push({ head: `drop node ${selectors[host.number % selectors.length]}` });
   return lines;
 }
 

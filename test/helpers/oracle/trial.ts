@@ -178,24 +178,45 @@ function addressesOf(cluster: Cluster): ReadonlyMap<string, string> {
   return new Map(cluster.pools.flatMap(hostsOf).map((host) => [nameOf(cluster, host), addressOf(cluster, host)]));
 }
 
+/** A rollout makes these edits safely, but another tool might not, or they abandon data on purpose. */
+const intendedFindings: Readonly<Record<string, readonly string[]>> = {
+  "add or remove an agent": ["nodes-removed"],
+  "remove agents or a framework": ["nodes-removed", "data-abandoned"],
+  "let a second Marathon take over the hosts of a retired one": ["data-abandoned", "order-required"],
+  "move the data directory of servers or masters": ["state-moved"],
+};
+
 function tryHarmlessEdit(trial: Trial, original: Accepted, edited: Cluster, name: string): void {
   const analysis = analyzeCluster(edited);
   if (failuresIn(analysis.diagnostics).length > 0) return;
   const edit = `the harmless edit "${name}"`;
-  const failures = failuresIn(check(analysis, original.analysis).diagnostics);
+  const failures = failuresIn(check(analysis, original.analysis).diagnostics).filter(
+    ({ code }) => intendedFindings[name]?.includes(code.code) !== true,
+  );
   if (failures.length > 0)
     trial.falseAlarms.push(describe(trial, `${summarize(failures)}, after ${edit}`, original.cluster, edited));
   trial.checked.push("harmless edit");
   trial.covered.push(name);
   // One undone edit for each cluster keeps the test fast.
-  if (!trial.checked.includes("undone edit")) tryUndo(trial, original, edited, analysis, edit);
+  if (!trial.checked.includes("undone edit")) tryUndo(trial, original, edited, analysis, edit, intendedFindings[name]);
 }
 
 /** Checks the original cluster while the output directory has the edited one. */
-function tryUndo(trial: Trial, original: Accepted, edited: Cluster, compiled: Analysis, edit: string): void {
+function tryUndo(
+  trial: Trial,
+  original: Accepted,
+  edited: Cluster,
+  compiled: Analysis,
+  edit: string,
+  intended: readonly string[] = [],
+): void {
   // The way back to ZooKeeper 3.4 loses znodes, so it has to be blocked.
   if (leavesVersion34(original.analysis, compiled)) return;
-  const failures = failuresIn(check(original.analysis, compiled).diagnostics);
+  // Undoing an addition is a removal.
+  const expected = new Set([...intended, "nodes-removed", "data-abandoned"]);
+  const failures = failuresIn(check(original.analysis, compiled).diagnostics).filter(
+    ({ code }) => !expected.has(code.code),
+  );
   if (failures.length > 0)
     trial.falseAlarms.push(describe(trial, `${summarize(failures)}, after undoing ${edit}`, edited, original.cluster));
   trial.checked.push("undone edit");

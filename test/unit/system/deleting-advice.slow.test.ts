@@ -59,6 +59,7 @@ const exceptions: Readonly<Record<string, Readonly<Record<string, readonly strin
     "docs/replace.md": ["Delete nodes in pairs", "Delete the `ensemble`", "delete everything except the `cluster`"],
     "docs/mesos/operate.md": ["delete it from the cluster file"],
     "manual-deployment.md": ["Delete the files of removed options"],
+    "status/codes.ts": ["delete it from `DefaultEnvironment`"],
     "lint/spelling.ts": ["delete `…` from its volume"],
     "report/questions.ts": ["Remove the servers"],
     "mesos-agent/messages.yaml": ["delete the file of that name", "remove the volume"],

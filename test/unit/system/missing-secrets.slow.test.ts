@@ -108,8 +108,12 @@ describe("without its secrets", () => {
   test.each(all.filter(([, files]) => JSON.stringify(files).includes("secret(")))("%s", (name, files, given) => {
     const known = specificAnalysisOf(files, given);
     const unknown = specificAnalysisOf(files, { ...given, withoutSecrets: true });
-    // A password of the earlier state can't be compared with a missing secret, and the verdict has to say so.
-    const skipped = given.previous === undefined ? [] : [expect.stringMatching(/^comparison-skipped: .*secret`/)];
+    // A password of the earlier state can't be compared with a missing secret, and the verdict has to say so, unless its
+    // reference is unchanged.
+    const skipped =
+      given.previous === undefined || name.endsWith("principal-changed")
+        ? []
+        : [expect.stringMatching(/^comparison-skipped: .*secret`/)];
     expect(findings(unknown).filter((finding) => !findings(known).includes(finding))).toEqual(skipped);
     expect(drawCluster(unknown)).toContain("<svg");
     if (name in kinds) expect(known.checked, findings(known).join("\n")).toBeDefined();
@@ -210,7 +214,8 @@ describe("the commands", () => {
     ])
       execFileSync("git", ["-c", "user.name=a", "-c", "user.email=a@example.com", ...words], { cwd: folder });
     const plan = () => mesosc(["plan", "c.mesos", "--since", "HEAD", "--format", "markdown"], { folder });
-    expect((await plan()).results.replaceAll("`", "")).toMatch(notCompared);
+    // The references are unchanged.
+    expect((await plan()).results).not.toContain("Not compared");
     writeCluster(join(folder, "c.mesos"), text.replace("}]", '}, { principal: "q", secret: secret("env:Q") }]'));
     expect((await plan()).results).toMatch(/`mesos-master` \| `credentials changed` \| restart/);
   });

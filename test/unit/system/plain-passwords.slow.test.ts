@@ -69,6 +69,8 @@ test("no output has a planted password", async () => {
     return outcome.results;
   };
   await search("compile -o out", 0);
+  const withNewConsent = (text: string): string => text.replace("changes every password", "changes them again");
+  edit(withNewConsent(planted()));
   await search(snapshot, 0);
   await search("compile --format snapshot", 0);
   await search("export", 0);
@@ -79,7 +81,7 @@ test("no output has a planted password", async () => {
   expect(files.length).toBeGreaterThan(5);
   for (const [path] of files) await search(`why out/${path}`, 0);
 
-  edit(planted(() => true));
+  edit(withNewConsent(planted(() => true)));
   expect(await search("compile -o out --check", 1)).toContain("Secret files");
   await search(`${snapshot} --check`, 0);
   for (const format of ["text", "markdown", "json"]) await search(`plan -o out --format ${format}`, 0);

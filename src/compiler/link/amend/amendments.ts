@@ -125,9 +125,17 @@ export function applyAmendments(
     return amendments.has(declaration) ? amendments.get(declaration)?.result : declaration;
   };
   // A file that only changes nodes from its own data inherits nothing, and so keeps its place.
-  const changesInherited = (declaration: DeclarationSyntax): boolean =>
-    declaration.modifier !== undefined &&
-    amendments.get(declaration)?.written[0].span.source !== declaration.span.source;
+  const groups = groupNamesIn(files);
+  const changesInherited = (
+    declaration: DeclarationSyntax,
+    _: number,
+    siblings: readonly DeclarationSyntax[],
+  ): boolean => {
+    if (declaration.modifier === undefined) return false;
+    // The order must not depend on which nodes a selector matches today.
+    if (dropSelectorOf(declaration, groups) !== undefined) return !siblings.some(hasData);
+    return amendments.get(declaration)?.written[0].span.source !== declaration.span.source;
+  };
   const amending = new Map(
     files.filter(({ declarations }) => declarations.some(changesInherited)).map((file) => [file.span.source, file]),
   );

@@ -116,7 +116,7 @@ function conclude(selection: Selection, purpose: Purpose, { report, selections }
   const { nodes, isValid, unmatched = [] } = selection;
   const isFatal = purpose === "role" && nodes.length === 0 && isValid;
   for (const each of unmatched) {
-    const isExclusion = (each.isExcluded === true) !== (purpose === "drop");
+    const isExclusion = each.isExcluded === true || purpose === "drop";
     if (isExclusion ? each.isMisspelled : !isFatal) report(each.diagnose(selectorUnmatched));
     else if (!isExclusion) {
       report(each.diagnose(emptySelector));

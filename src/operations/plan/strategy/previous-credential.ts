@@ -1,4 +1,5 @@
 // Checks whether the masters' new `credentials` include the deployed credential of an agent or framework, given only its digest.
+import { refersToAll } from "../../../compiler/record/references.ts";
 import { credentials, credentialsIn, type SecretCredential } from "../../../compiler/catalog/types/credentials.ts";
 import { findOption } from "../../../compiler/link/roles/option-lookup.ts";
 import { isSameValue } from "../../../readers/records/compare-values.ts";
@@ -28,8 +29,7 @@ function wasUsedBy(client: PlannedChange, candidate: SecretCredential, masters: 
     const isSame = isSameValue(previous, value);
     if (isSame !== undefined) return isSame;
     const [reference, offered] = [client.previous?.references?.[name], masters.service.references?.["credentials"]];
-    if (reference === undefined || offered === undefined) return previous instanceof Secret && !isKnown(previous);
-    return ` ${offered} `.includes(` ${reference} `);
+    return refersToAll(offered, reference) ?? (previous instanceof Secret && !isKnown(previous));
   };
   if (credential !== undefined) return had(credential, credentialFile(client, credential, candidate));
   return had(principal, candidate.principal) && secrets.some((name) => had(name, candidate.secret));

@@ -36,13 +36,14 @@ export function withUnknownValues(service: ServiceRecord, target: DaemonTarget):
     Object.fromEntries(Object.entries(values).map(([name, value]) => [name, change(value)]));
   const options = each(service.options, unmaskValue);
   const environment = each(service.environment, unmask);
+  const peerCredentials = peerCredentialsIn(options, target, service.release ?? target.defaultRelease);
   return {
     ...service,
     options,
     environment,
-    references: referencesIn({ ...service, options, environment }),
+    references: referencesIn({ ...service, options, environment, peerCredentials }),
     jvm: service.jvm.map(unmask),
-    peerCredentials: peerCredentialsIn(options, target, service.release ?? target.defaultRelease),
+    peerCredentials,
   };
 }
 

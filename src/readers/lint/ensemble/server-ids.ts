@@ -168,8 +168,10 @@ function* missingVariable(
     return;
   const mayHaveFile = container.mountsIdFile;
   // Directories outside the project can be prepared with the files, and then no server needs the variable.
+  const dataDirectory = server.daemon.traced.properties.get("dataDir")?.at(-1)?.text ?? "";
   const isInProject = container.spec?.mounts?.some(
-    ({ kind, source }) => kind === "host-path" && source?.startsWith("."),
+    ({ kind, source, target }) =>
+      kind === "host-path" && source?.startsWith(".") === true && dataDirectory.startsWith(target.text),
   );
   const mayBePrepared = mayHaveFile && isInProject !== true && servers.every(({ daemon }) => daemon.id === undefined);
   // `start-rules.ts` reports that the image exits, even with that file.

@@ -148,6 +148,7 @@ describe("`drop node`", () => {
 
   test.each([
     "drop node * except groups = zk",
+    "drop node * except groups = zk, departed",
     "drop node groups = web, db1",
     "drop node web*, db1",
     "group others = * except groups = zk\ndrop node others",

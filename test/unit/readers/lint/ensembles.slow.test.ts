@@ -173,7 +173,7 @@ describe.each([
     {},
   ],
   [
-    "bitnami/zookeeper:3.8",
+    "bitnamilegacy/zookeeper:3.8",
     "ZOO_SERVER_ID",
     "ZOO_SERVERS",
     (hosts: string[]) => hosts.map((host) => `${host}:2888:3888`).join(","),

@@ -127,6 +127,10 @@ export const listedEdits: readonly Edit[] = [
     "env:B": "env:PASSWORD",
   }),
   replacing("Marathon is deleted", true, mesos, { "framework marathon": "# framework marathon", ", marathon]": "]" }),
+  {
+    ...replacing("two of three agents are removed", false, mesos, { "a[1..3] at 10.0.0.[21..23]": "a1 at 10.0.0.21" }),
+    isWarned: true,
+  },
   replacing("a second ensemble is deleted", true, twoEnsembles, { "ensemble b": "# ensemble b" }),
   { ...replacing("the servers get a new port", false, zookeeper(), { "{  }": "{ peerPort = 2889 }" }), isWarned: true },
   {

@@ -129,7 +129,7 @@ describe.each(["marathon", "chronos"])("%s", (daemon) => {
     const allowed = `# mesosc: allow state-moved the same ensemble\n${external("x", second)}`;
     const roles = (ensemble: string): string => cluster([ensemble, masters("x"), framework()]);
     const plan = planBetween(roles(external("x", first)), roles(allowed));
-    expect(plan.decisions).toEqual([]);
+    expect(blockingDecisions(plan)).toEqual([]);
     expect(plan.strategies.get("masters mesos-master")?.splitsGroup).toBe(true);
     expect(plan.steps.filter(({ service }) => service === daemon).map(({ action }) => action)).toEqual([
       "pause",
@@ -213,7 +213,7 @@ describe("the plan", () => {
     const secure = (on: string): string => `framework marathon as secure on ${on}`;
     const before = cluster([main, masters(), "framework marathon on z1", secure("z3")]);
     const plan = planBetween(before, cluster([main, masters(), secure("z[1,3]")]));
-    expect(plan.decisions).toEqual([]);
+    expect(plan.decisions.map((each) => each.code.code)).toEqual(["data-abandoned"]);
     expect(plan.outside.map(({ text }) => text)).toEqual([expect.stringContaining("migrate its apps first")]);
   });
 });
