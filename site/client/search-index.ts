@@ -26,7 +26,7 @@ export const searchOptions: Options = {
 
 /** A page with exactly this title comes first. A pasted diagnostic, such as `error[ensemble-even]: …`, stands for its code. */
 export function resultsFor(index: MiniSearch, text: string): readonly SearchResult[] {
-  const [, query = text.trim()] = /\b(?:error|warning|notice|information)\[([a-z\d-]+)/.exec(text) ?? [];
+  const [, query = text.trim()] = /\b(?:error|warning|notice)\[([a-z\d-]+)/.exec(text) ?? [];
   const isQuery = (title: string): boolean => title.toLowerCase() === query.toLowerCase();
   const rank = ({ title, label }: SearchResult): number => Number(label !== undefined && [title, label].some(isQuery));
   const found = index.search(query) as unknown as readonly SearchResult[];

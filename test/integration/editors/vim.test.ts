@@ -90,6 +90,6 @@ let g:found = map(filter(getqflist(), 'v:val.valid'), '[bufname(v:val.bufnr), v:
 compiler mesosc
 silent make!
 let g:found = map(filter(getqflist(), 'v:val.valid'), '[bufname(v:val.bufnr), v:val.lnum, v:val.type]')`;
-    expect(runVim(editor, folder, script)).toEqual([["cluster.mesos", 3, "i"]]);
+    expect(runVim(editor, folder, script)).toEqual([["cluster.mesos", 3, "n"]]);
   });
 });
