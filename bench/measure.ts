@@ -74,7 +74,7 @@ export function printRatio(name: string, value: string, ratio: number, limit?: n
   printRow(name, value, `${ratio.toFixed(2)} ×`, ...goal);
 }
 
-/** Like `printRatio`, for paired rounds. A miss counts only if three quarters of the rounds show it, and is otherwise noise. */
+/** Like `printRatio`, for paired rounds. A miss counts only if two thirds of the rounds show it, and is otherwise noise. */
 export function printPaired(
   name: string,
   value: string,
@@ -83,6 +83,6 @@ export function printPaired(
 ): void {
   const ratio = medianRatio(times, baseline);
   const misses = times.filter((each, round) => each / (baseline[round] ?? NaN) > (limit ?? Infinity)).length;
-  if (limit === undefined || ratio <= limit || misses >= times.length * 0.75) printRatio(name, value, ratio, limit);
+  if (limit === undefined || ratio <= limit || misses * 3 >= times.length * 2) printRatio(name, value, ratio, limit);
   else printRow(name, value, `${ratio.toFixed(2)} ×`, `≤ ${limit.toFixed(2)} ×`, "within the noise");
 }

@@ -1,5 +1,5 @@
 // Builds the package into dist/: the command line, the library for Node.js and for browsers, and the schemas.
-// bench/build.md lists what each optimization saves.
+// docs/internals/development.md says why it has each optimization.
 import { execFile } from "node:child_process";
 import { createHash } from "node:crypto";
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";

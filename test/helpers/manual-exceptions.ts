@@ -9,7 +9,7 @@ export const untestable: Readonly<Record<string, string>> = {
   "docs/mesos/operate.md#upgrade-mesos-and-its-frameworks: install='yum":
     "It needs a Red Hat host, and a repository with Mesos.",
   "docs/reference/performance.md#run-the-benchmark: npm run bench":
-    "Its results need an idle machine for 25 minutes. A test runs two of its parts.",
+    "Its results need an idle machine for ten minutes. A test runs two of its parts.",
   "docs/internals/new-releases.md#survey-the-real-daemons: npm run survey -- zookeeper":
     "It restarts ensembles for every option of three releases, for a person to judge. A test surveys two options.",
 };

@@ -100,8 +100,6 @@ test.each([
   "CHANGELOG.md",
   "CONTRIBUTING.md",
   "SECURITY.md",
-  "bench/README.md",
-  "bench/build.md",
   "bench/operations.md",
   "test/simulation/README.md",
   ...manualPages,
