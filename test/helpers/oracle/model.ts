@@ -149,3 +149,10 @@ export function ensemblesOf(cluster: Cluster): readonly Ensemble[] {
   });
   return [...managed, ...cluster.externals.filter(({ aliasOf }) => aliasOf === undefined)];
 }
+
+/** The label that has the IDs of a role's servers, if each of them has a pinned one. */
+export function idLabelOf(cluster: Cluster, role: Role): string | undefined {
+  const pinned = role.ids.map(({ host }) => host);
+  const isComplete = [...role.hosts, ...role.observers].every((host) => includesHost(pinned, host));
+  return isComplete && usesLabels(cluster, role) ? `number_in_${role.tag}` : undefined;
+}

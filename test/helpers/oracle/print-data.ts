@@ -1,11 +1,11 @@
 // Writes the nodes of a generated cluster as JSON, with labels that have the members of each role.
 //
 // A server of `ensemble0` with the first override of that role has `{ "runs": ["ensemble0"], "tuned": ["ensemble0-0"] }`.
-import { activeRoles, addressOf, hostsOf, includesHost, nameOf, poolOf, usesLabels } from "./model.ts";
+import { idLabelOf, activeRoles, addressOf, hostsOf, includesHost, nameOf, poolOf, usesLabels } from "./model.ts";
 import type { Cluster, DataForm, Host, Pool, Role, Settings } from "./model.ts";
 import { Random } from "./random.ts";
 
-type Labels = Record<string, boolean | string | readonly string[]>;
+type Labels = Record<string, boolean | number | string | readonly string[]>;
 
 /** A `node` declaration, or a change to one. */
 export interface NodeLine {
@@ -38,6 +38,8 @@ function labelsOf(cluster: Cluster, host: Host): Labels {
       if (isMember === (selectorStyle === "pattern")) labels[`is_${tag}`] = isMember;
     } else if (isMember) (lists["runs"] ??= []).push(tag);
     if (includesHost(role.observers, host)) (lists["observes"] ??= []).push(tag);
+    const [idLabel, id] = [idLabelOf(cluster, role), role.ids.find((each) => includesHost([each.host], host))?.id];
+    if (idLabel !== undefined && id !== undefined) labels[idLabel] = id;
     for (const [index, override] of role.overrides.entries())
       if (includesHost([override.host], host)) (lists["tuned"] ??= []).push(`${tag}-${index}`);
   }

@@ -1,5 +1,5 @@
 // Writes a generated cluster as cluster files, with the construct that the model selects for each part.
-import { addressOf, hostsOf, includesHost, isFramework, nameOf, poolOf, usesLabels } from "./model.ts";
+import { idLabelOf, addressOf, hostsOf, includesHost, isFramework, nameOf, poolOf, usesLabels } from "./model.ts";
 import type { Cluster, External, Host, Place, Pool, Role, Settings } from "./model.ts";
 import { printLabelSelector, printNodes, type NodeLine, type PrintedNodes } from "./print-data.ts";
 
@@ -160,7 +160,9 @@ function printRole(cluster: Cluster, role: Role): string {
     const selector = isLabeled ? `observes = ${tag}` : printSelector(cluster, observers, "list");
     settings["observers"] = isLabeled && selectorStyle === "list" ? selector : `[${selector}]`;
   }
-  if (ids.length > 0)
+  const idLabel = idLabelOf(cluster, role);
+  if (idLabel !== undefined) settings["ids"] = `"\${node.${idLabel}}"`;
+  else if (ids.length > 0)
     settings["ids"] = `{ ${ids.map(({ host, id }) => `${nameOf(cluster, host)}: ${id}`).join(", ")} }`;
   const overrides = role.overrides.map((each, index) => {
     const selector = isLabeled ? `tuned = ${tag}-${index}` : nameOf(cluster, each.host);
