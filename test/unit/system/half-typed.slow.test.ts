@@ -75,7 +75,9 @@ function followOnErrors(text: string, declaration: Declaration, instead: string,
   const found = diagnosticsOf(replaceIn(text, declaration, instead), { unstated: true });
   const isInside = ({ span }: Diagnostic): boolean =>
     span.start >= declaration.start - 1 && span.start <= declaration.start + instead.length + 1;
-  if (!found.some((each) => isInside(each) && each.code.severity === "error")) return [];
+  // A bare `cluster c` is no mistake. It lacks statements, and so do its roles.
+  const isMistake = ({ code }: Diagnostic): boolean => code.severity === "error" && code.isAssumption !== true;
+  if (!found.some((each) => isInside(each) && isMistake(each))) return [];
   const outside = found.filter((each) => !isInside(each) && !(isUnused(each) && isComplete(instead)));
   return codesIn(outside).filter((each) => !before.includes(each));
 }

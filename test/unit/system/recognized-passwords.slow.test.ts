@@ -11,6 +11,7 @@ import { statedFiles } from "../../helpers/statements.ts";
 /** Settings by role. `«…»` is a string in which `%` stands for the password, and `‹…›` is the content of a file. */
 const places: Readonly<Record<string, readonly string[]>> = {
   "ensemble main on z*": [
+    "forceSnapshotSync = true",
     "environment { DB_PASSWORD = «%»  API_TOKEN = «%»  DB_PASWORD = «%»  DB_URL = «postgres://app:%@db/app» }",
     "jvm { options = [«-Djavax.net.ssl.keyStorePassword=%»] }",
     "service { ExecStartPost = «/usr/bin/curl -u admin:% https://example.com» }",
