@@ -106,11 +106,11 @@ scenario("a removed ensemble is restored from the backup of any one server", { b
 });
 
 scenario("an ensemble is renamed and moved, and that is reverted", { hosts: 6, baseline }, async (run) => {
-  const allowing = (file: string): string =>
-    file.replaceAll(/^(?:ensemble|client) /gm, "# mesosc: allow state-moved the data isn't needed\n$&");
+  const allowing = (file: string, reason = "the data isn't needed"): string =>
+    file.replaceAll(/^(?:ensemble|client) /gm, `# mesosc: allow state-moved ${reason}\n$&`);
   await abandon(run, allowing(declared("4..6", "other", "ids = { z4: 1, z5: 2, z6: 3 }")), run.servers);
   // This run pauses for the client before it stops `other`, so it needs no name.
-  await assertFinishes(run, allowing(baseline));
+  await assertFinishes(run, allowing(baseline, "the old data is still there"));
   await assertReturned(run);
 });
 

@@ -6,6 +6,7 @@ import { format } from "../../../src/formatter/format.ts";
 import { parse } from "../../../src/compiler/syntax/parse.ts";
 import { diagnosticsOf } from "../../helpers/analyze.ts";
 import { fewOf, runs, someOf } from "../../helpers/fuzz.ts";
+import { statementCodes } from "../../helpers/statements.ts";
 import { validCluster } from "../../helpers/valid-cluster.ts";
 import { stated } from "../../helpers/statements.ts";
 
@@ -75,11 +76,11 @@ function followOnErrors(text: string, declaration: Declaration, instead: string,
   const found = diagnosticsOf(replaceIn(text, declaration, instead), { unstated: true });
   const isInside = ({ span }: Diagnostic): boolean =>
     span.start >= declaration.start - 1 && span.start <= declaration.start + instead.length + 1;
-  // A bare `cluster c` is no mistake. It lacks statements, and so do its roles.
-  const isMistake = ({ code }: Diagnostic): boolean => code.severity === "error" && code.isAssumption !== true;
-  if (!found.some((each) => isInside(each) && isMistake(each))) return [];
+  if (!found.some((each) => isInside(each) && each.code.severity === "error")) return [];
   const outside = found.filter((each) => !isInside(each) && !(isUnused(each) && isComplete(instead)));
-  return codesIn(outside).filter((each) => !before.includes(each));
+  // Until a cluster block states its versions, the roles do lack them.
+  const expected = instead.startsWith("cluster") ? [...before, ...statementCodes] : before;
+  return codesIn(outside).filter((each) => !expected.includes(each));
 }
 
 function isUnused({ code }: Diagnostic): boolean {

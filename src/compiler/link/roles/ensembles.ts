@@ -190,6 +190,13 @@ function selectObservers(entry: Entry | undefined, context: RoleContext): Select
       : termsIn(resolver.datum(item, undefined), report),
   );
   const selection = selectors.selectTerms(terms.filter((term) => term !== undefined));
+  // In `observers =  tickTime = 2s`, the next setting is the term.
+  const key = value.kind === "word" ? value.label?.key.text : undefined;
+  if (key !== undefined && selection.nodes.length === 0 && rolePlace(context.target).settings.has(key)) {
+    const words = { message: `\`observers\` has no value before \`${key}\``, label: "read as a selector" };
+    report(diagnose(emptySelector, value.span, words));
+    return { ...selection, isValid: false };
+  }
   return { ...selection, isValid: selection.isValid && !terms.includes(undefined) };
 }
 
