@@ -43,12 +43,14 @@ scenario("a stale compile and a stale checkout change nothing", { baseline }, as
   assert.notMatch(await shell(hosts.z1, "ls /var/lib/mesosc"), /^rollout$/m, "a lock remains");
   assert.include(await shell(hosts.z1, "ls /etc/mesosc"), "zookeeper-backup.sh");
 
-  await shell(hosts.z1, "rm /etc/mesosc/zookeeper-guard.sh");
+  await shell(hosts.z1, "mv /etc/mesosc/zookeeper-guard.sh /root");
   await assertReports(
     bob,
     `mesosc status --ssh ${ssh}`,
     /^\w+: ensemble .*zookeeper-guard\.sh\s+is\s+missing.*1 of 3/s,
   );
+  // The final check of the data restarts the servers.
+  await shell(hosts.z1, "mv /root/zookeeper-guard.sh /etc/mesosc");
   await assertUntouched(servers, before);
   assertNoOutage(run);
 });

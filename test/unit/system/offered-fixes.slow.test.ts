@@ -44,7 +44,9 @@ test("the editor's fixes work for the examples of the diagnostics", async () => 
       // An example has one mistake, so no other error was hidden.
       const added = after.filter(({ code: each }) => each.severity === "error" && count(before, each.code) === 0);
       if (count(after, code) >= count(before, code)) faults.push(`${code}: ${title}: remains`);
-      if (!edits.some((each) => gap.test(each.text)))
+      // Only the user can choose the statements of a new cluster block.
+      if (code === "missing-cluster") expect(added.filter(({ code: each }) => each.isAssumption !== true)).toEqual([]);
+      else if (!edits.some((each) => gap.test(each.text)))
         for (const error of added) faults.push(`${code}: ${title}: adds ${error.code.code}`);
       else if (added.length === 0) faults.push(`${code}: ${title}: compiles without the user's value`);
       // A fix can copy the example's own text, such as the realm EXAMPLE.COM.
