@@ -104,7 +104,9 @@ const standalone = (node: string): string => `ensemble old-${node} on ${node} # 
 const separate = ["z1", "z2", "z3"].map(standalone).join("");
 const hosts = "cluster c { os = debian12 }\nnode z[1..3] at 10.0.0.[1..3]\n";
 const twoEnsembles = `${hosts}ensemble main on z*\nensemble b on z* { ${ports} }\n`;
-const withTls = mesos.replaceAll(/ on (?:\w\*|m\[1..2])$/gm, "$& { tls = true }");
+const withTls = mesos
+  .replaceAll(/ on \w\*$/gm, "$& { tls = true }")
+  .replace("{ mesos_user", "{ tls = true  mesos_user");
 const ownTls = `sslQuorum = true
   ssl.quorum.keyStore.location = secret("env:KEYSTORE")
   ssl.quorum.trustStore.location = file("ca.pem")`;
