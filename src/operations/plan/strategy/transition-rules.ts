@@ -10,7 +10,7 @@
 //     rounds: [{ settings: { enforce.auth.enabled: "false" }, until: clients, … }]
 //
 // `TransitionRule` in src/compiler/catalog/option.ts documents all conditions.
-import { peerReferences, refersToAll } from "../../../compiler/record/references.ts";
+import { listMissingSecrets, peerReferences, refersToAll } from "../../../compiler/record/references.ts";
 import { familyOf, type TransitionRule, type OptionFacts, type PhaseFacts } from "../../../compiler/catalog/option.ts";
 import { compareVersions, inVersionRange, type Version } from "../../../compiler/catalog/version.ts";
 import { featureOf, type Member } from "../../../compiler/model/cluster.ts";
@@ -84,17 +84,18 @@ function staysAccepted(change: PlannedChange, allChanges: readonly PlannedChange
   return masters !== undefined && acceptsPreviousCredential(masters, change);
 }
 
-/** Whether the restarted server and the servers with the old files accept each other. Without the values, the secrets' names decide. */
+/** Whether the restarted server and the servers with the old files accept each other. If secrets are missing or masked, their names decide. */
 function canAuthenticate(change: PlannedChange, allChanges: readonly PlannedChange[]): boolean {
   const accepts = (server: ServiceRecord | undefined, learner: ServiceRecord | undefined): boolean => {
     const presented = learner?.peerCredentials?.presents;
     const accepted = server?.peerCredentials?.accepts ?? [];
-    const results = presented === undefined ? [] : accepted.map((each) => isSameValue(each, presented));
-    const [offered, used] = [
-      server?.references?.[peerReferences.accepts],
-      learner?.references?.[peerReferences.presents],
-    ];
-    return results.includes(true) || (results.includes(undefined) && refersToAll(offered, used) === true);
+    if (presented === undefined) return false;
+    const results = accepted.map((each) => isSameValue(each, presented));
+    if (results.includes(true)) return true;
+    // A digest without its key proves nothing, and a rollout must not rely on names.
+    if (!results.includes(undefined) || listMissingSecrets([presented, ...accepted]).length === 0) return false;
+    const offered = server?.references?.[peerReferences.accepts];
+    return refersToAll(offered, learner?.references?.[peerReferences.presents]) === true;
   };
   const { service } = change;
   if (hasSameCredentials(change)) return true;
