@@ -213,13 +213,21 @@ function tryUndo(
   // The way back to ZooKeeper 3.4 loses znodes, so it has to be blocked.
   if (leavesVersion34(original.analysis, compiled)) return;
   // Undoing an addition is a removal.
-  const expected = new Set([...intended, "nodes-removed", "data-abandoned"]);
+  const expected = new Set([...intended, ...findingsOfRemoval(edited, original.cluster)]);
   const failures = failuresIn(check(original.analysis, compiled).diagnostics).filter(
     ({ code }) => !expected.has(code.code),
   );
   if (failures.length > 0)
     trial.falseAlarms.push(describe(trial, `${summarize(failures)}, after undoing ${edit}`, edited, original.cluster));
   trial.checked.push("undone edit");
+}
+
+function findingsOfRemoval(before: Cluster, after: Cluster): readonly string[] {
+  return activeRoles(before).flatMap(({ tag, hosts, observers }) => {
+    const role = activeRoles(after).find((each) => each.tag === tag);
+    if (role === undefined) return ["data-abandoned", "nodes-removed"];
+    return role.hosts.length + role.observers.length < hosts.length + observers.length ? ["nodes-removed"] : [];
+  });
 }
 
 /** Whether an ensemble that remains is upgraded from ZooKeeper 3.4. */

@@ -6,9 +6,8 @@ import { format } from "../../../src/formatter/format.ts";
 import { parse } from "../../../src/compiler/syntax/parse.ts";
 import { diagnosticsOf } from "../../helpers/analyze.ts";
 import { fewOf, runs, someOf } from "../../helpers/fuzz.ts";
-import { statementCodes } from "../../helpers/statements.ts";
 import { validCluster } from "../../helpers/valid-cluster.ts";
-import { stated } from "../../helpers/statements.ts";
+import { stated, statementCodes } from "../../helpers/statements.ts";
 
 /** Has one mistake in each of several roles. `dependencies` lists the declarations that each mistake depends on. */
 const clusterFile = `cluster c { os = ubuntu26.04  firewall = none  cgroups = v1  versions { mesos = 1.4.3 } }

@@ -215,7 +215,7 @@ describe("the commands", () => {
       execFileSync("git", ["-c", "user.name=a", "-c", "user.email=a@example.com", ...words], { cwd: folder });
     const plan = () => mesosc(["plan", "c.mesos", "--since", "HEAD", "--format", "markdown"], { folder });
     // The references are unchanged.
-    expect((await plan()).results).not.toContain("Not compared");
+    expect((await plan()).results).toMatch(/^no changes: (?!.*Not compared)/s);
     writeCluster(join(folder, "c.mesos"), text.replace("}]", '}, { principal: "q", secret: secret("env:Q") }]'));
     expect((await plan()).results).toMatch(/`mesos-master` \| `credentials changed` \| restart/);
   });

@@ -129,7 +129,7 @@ describe.each(["marathon", "chronos"])("%s", (daemon) => {
     const allowed = `# mesosc: allow state-moved the same ensemble\n${external("x", second)}`;
     const roles = (ensemble: string): string => cluster([ensemble, masters("x"), framework()]);
     const plan = planBetween(roles(external("x", first)), roles(allowed));
-    expect(blockingDecisions(plan)).toEqual([]);
+    expect(plan.decisions.map((each) => each.code.code)).toEqual(["order-required", "order-required"]);
     expect(plan.strategies.get("masters mesos-master")?.splitsGroup).toBe(true);
     expect(plan.steps.filter(({ service }) => service === daemon).map(({ action }) => action)).toEqual([
       "pause",
