@@ -7,6 +7,7 @@ import { replaceText, type Diagnostic } from "../../../compiler/diagnostics/code
 import { formatList } from "../../../compiler/diagnostics/wording.ts";
 import { myidWrong } from "../codes.ts";
 import { spanText, type Span } from "../../../compiler/text/source.ts";
+import { isWithin } from "../../../compiler/workspace/is-within.ts";
 import { groupsOfSeveral } from "../../../support/group-by.ts";
 import { isValidNumber, splitList } from "../../hosts/containers/image-lists.ts";
 import { unknownMarker } from "../../hosts/syntax/shell-words.ts";
@@ -171,7 +172,7 @@ function* missingVariable(
   const dataDirectory = server.daemon.traced.properties.get("dataDir")?.at(-1)?.text ?? "";
   const isInProject = container.spec?.mounts?.some(
     ({ kind, source, target }) =>
-      kind === "host-path" && source?.startsWith(".") === true && dataDirectory.startsWith(target.text),
+      kind === "host-path" && source?.startsWith(".") === true && isWithin(target.text, dataDirectory),
   );
   const mayBePrepared = mayHaveFile && isInProject !== true && servers.every(({ daemon }) => daemon.id === undefined);
   // `start-rules.ts` reports that the image exits, even with that file.

@@ -57,6 +57,11 @@ test.each<[string, Record<string, string>, string[]]>([
     ["myid-wrong", "myid-wrong", "myid-wrong"],
   ],
   ["no IDs, and directories that may be prepared", { "compose.yaml": withoutIds("/srv") }, []],
+  [
+    "no IDs, and a directory of the project whose name begins like the data directory's",
+    { "compose.yaml": withoutIds("/srv").replaceAll("volumes: [", 'volumes: ["./tools:/d", ') },
+    [],
+  ],
   ["a workload's name", { "k.yaml": kafkaAt("coord") }, ["connection-string-wrong"]],
   ["a workload's full name", { "k.yaml": kafkaAt("coord.default.svc.cluster.local") }, ["connection-string-wrong"]],
   ["a Service of another manifest", { "k.yaml": kafkaAt("other") }, []],
