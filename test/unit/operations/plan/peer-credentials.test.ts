@@ -1,5 +1,5 @@
 // A restarted server has to be able to rejoin the others. If new credentials prevent that, the plan isn't a rolling restart.
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { recordOf } from "../../../../src/compiler/record/record-of.ts";
@@ -8,7 +8,7 @@ import { executorPlan } from "../../../../src/operations/deploy/plan-file.ts";
 import { serviceGroups } from "../../../../src/operations/deploy/service-groups.ts";
 import { mesosc } from "../../../helpers/cli.ts";
 import { analysisOf } from "../../../helpers/analyze.ts";
-import { temporaryFolder } from "../../../helpers/folder.ts";
+import { temporaryFolder, writeCluster } from "../../../helpers/folder.ts";
 import { planBetween, stepsBetween } from "../../../helpers/plan.ts";
 
 const cluster = (settings: string): string => `cluster c { os = debian12 }
@@ -75,6 +75,17 @@ test.each([
   ["removing the first user", jaas([old, second], second), jaas([second], second)],
 ])("%s is a rolling restart", async (_, before, after) => {
   expect(await waitsBetween(before, after)).toEqual(["each"]);
+});
+
+test("without the digest key, a secret's unchanged name doesn't show that a rolling restart works", async () => {
+  const users = 'peer_users { quorum = secret("env:PEERS") }';
+  const folder = temporaryFolder({ "c.mesos": cluster(users) });
+  await mesosc(["compile", "c.mesos", "-o", "out"], { folder, environment: { PEERS: "old-secret" } });
+  for (const key of ["out/.mesosc.key", "secrets/out.digest-key"]) rmSync(join(folder, key), { force: true });
+  writeCluster(join(folder, "c.mesos"), cluster(`${users}  users { app = secret("env:APP") }`));
+  const environment = { PEERS: "new-secret", APP: "app-secret" };
+  const { results } = await mesosc(["plan", "c.mesos", "--format", "json"], { folder, environment });
+  expect(JSON.parse(results)).toMatchObject({ steps: [{ wait: "together" }, { wait: "each" }] });
 });
 
 test("a record without the credentials can't show that a rolling restart works", () => {
